@@ -24,6 +24,7 @@ import io.locker.spi.Capability;
 import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
 import io.locker.spi.StoreBackend;
+import io.locker.spi.TimeSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -90,8 +91,9 @@ public final class Locker implements AutoCloseable {
     public static Locker using(Backend backend, LockerOptions options) {
         Objects.requireNonNull(backend, "backend");
         Objects.requireNonNull(options, "options");
-        LockClient.Settings settings =
-                new LockClient.Settings(options.lease(), options.requestTimeout(), options.holder(), options.time());
+        boolean keepsLocks = options.keepsLocks() && options.time().equals(TimeSource.system());
+        LockClient.Settings settings = new LockClient.Settings(
+                options.lease(), options.requestTimeout(), options.holder(), options.time(), keepsLocks);
         if (backend instanceof StoreBackend store) {
             return new Locker(new LockClient(store, settings));
         }

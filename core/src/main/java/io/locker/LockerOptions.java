@@ -21,8 +21,22 @@ import java.util.Objects;
  * @param holder who this client is, as shown to others; at most 200 characters, no control characters and no half of a
  *     surrogate pair
  * @param time the clock and the timers
+ * @param keepsLocks whether the client {@linkplain #withKeptLocks(boolean) keeps locks} that it takes again and again
  */
-public record LockerOptions(Duration lease, Duration requestTimeout, String holder, TimeSource time) {
+public record LockerOptions(
+        Duration lease, Duration requestTimeout, String holder, TimeSource time, boolean keepsLocks) {
+
+    /**
+     * Options with kept locks.
+     *
+     * @param lease how long holds outlive this process
+     * @param requestTimeout how long one request may take
+     * @param holder who this client is
+     * @param time the clock and the timers
+     */
+    public LockerOptions(Duration lease, Duration requestTimeout, String holder, TimeSource time) {
+        this(lease, requestTimeout, holder, time, true);
+    }
 
     /**
      * Checks the components.
@@ -31,6 +45,7 @@ public record LockerOptions(Duration lease, Duration requestTimeout, String hold
      * @param requestTimeout as above
      * @param holder as above
      * @param time as above
+     * @param keepsLocks as above
      */
     public LockerOptions {
         AcquireOptions.defaults().lease(lease);
@@ -81,7 +96,7 @@ public record LockerOptions(Duration lease, Duration requestTimeout, String hold
      * @return a changed copy
      */
     public LockerOptions withLease(Duration lease) {
-        return new LockerOptions(lease, requestTimeout, holder, time);
+        return new LockerOptions(lease, requestTimeout, holder, time, keepsLocks);
     }
 
     /**
@@ -91,7 +106,7 @@ public record LockerOptions(Duration lease, Duration requestTimeout, String hold
      * @return a changed copy
      */
     public LockerOptions withRequestTimeout(Duration requestTimeout) {
-        return new LockerOptions(lease, requestTimeout, holder, time);
+        return new LockerOptions(lease, requestTimeout, holder, time, keepsLocks);
     }
 
     /**
@@ -101,16 +116,30 @@ public record LockerOptions(Duration lease, Duration requestTimeout, String hold
      * @return a changed copy
      */
     public LockerOptions withHolder(String holder) {
-        return new LockerOptions(lease, requestTimeout, holder, time);
+        return new LockerOptions(lease, requestTimeout, holder, time, keepsLocks);
     }
 
     /**
-     * Sets the clock and the timers, for tests.
+     * Sets whether the client keeps a lock that it takes again and again and that nobody else wants; it does by
+     * default. Acquires and releases of a kept lock need no request. The client gives the lock back when somebody else
+     * asks for it, and 100 ms after its last acquire. If the process dies before that, others wait for one lease
+     * although the lock was unused.
+     *
+     * @param keepsLocks false to tell the backend of each release
+     * @return a changed copy
+     */
+    public LockerOptions withKeptLocks(boolean keepsLocks) {
+        return new LockerOptions(lease, requestTimeout, holder, time, keepsLocks);
+    }
+
+    /**
+     * Sets the clock and the timers, for tests. A client with a clock of its own keeps no locks, because a clock that
+     * stands still would never give them back.
      *
      * @param time such as a virtual clock
      * @return a changed copy
      */
     public LockerOptions withTime(TimeSource time) {
-        return new LockerOptions(lease, requestTimeout, holder, time);
+        return new LockerOptions(lease, requestTimeout, holder, time, keepsLocks);
     }
 }

@@ -75,7 +75,8 @@ public interface DistributedLock {
     Hold acquire(AcquireOptions options) throws InterruptedException;
 
     /**
-     * Takes the lock if it is free now, without joining the queue.
+     * Takes the lock if it is free now, without joining the queue. If another client
+     * {@linkplain LockInfo.Holder#isKept() keeps} the lock, this recalls it, and waits half a second at most for that.
      *
      * @return the hold; empty if somebody holds or awaits the lock ({@link #inspect()} says who)
      * @throws BackendUnavailableException if the backend could not be reached; nothing is held
@@ -85,7 +86,8 @@ public interface DistributedLock {
     }
 
     /**
-     * Takes the lock if it is free now, without joining the queue.
+     * Takes the lock if it is free now, without joining the queue. If another client
+     * {@linkplain LockInfo.Holder#isKept() keeps} the lock, this recalls it, and waits half a second at most for that.
      *
      * @param options how to hold
      * @return the hold; empty if somebody holds or awaits the lock

@@ -249,7 +249,8 @@ public interface Hold extends AutoCloseable {
 
     /**
      * Releases the hold, stops its renewal, and says what was found. Waits for the backend, at most the client's
-     * request timeout. A second call changes nothing and returns the same answer; so does a call after loss.
+     * request timeout. A second call changes nothing and returns the same answer; so does a call after loss. A client
+     * that keeps the lock for its next acquire does not ask the backend.
      *
      * @return whether the hold was released, or had already been lost
      * @throws OutcomeUnknownException if no answer arrived; the client goes on trying in the background, and the lease

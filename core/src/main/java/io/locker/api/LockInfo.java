@@ -95,7 +95,7 @@ public record LockInfo(
 
         /**
          * Returns the token of the grant. A process that hands a lock from thread to thread may have gone on to a later
-         * token of the same revision, and one that keeps it to a later revision.
+         * token of the same revision.
          *
          * @return the token
          */

@@ -14,10 +14,7 @@ import io.locker.spi.TimeSource;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
-import io.locker.statemachine.Demand;
 import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -38,13 +35,15 @@ final class AcquireAttempt {
     private static final long FIRST_BACKOFF = 10_000_000L;
 
     private final LockClient client;
-    private final Target what;
-    private final List<LockName> together;
+    private final AcquireTarget what;
+    private final boolean recalls;
     private final long giveUpAt;
     private final boolean observed;
     private final CompletableFuture<Optional<ClientHold>> done = new CompletableFuture<>();
     private final CompletableFuture<Long> ticketNumber = new CompletableFuture<>();
     private volatile @Nullable ClaimUpdateTracker handle;
+    private volatile @Nullable KeptLock keeper;
+    private volatile @Nullable AcquireAttempt delegate;
     private volatile boolean cancelled;
     private volatile boolean expired;
     private volatile boolean lastTry;
@@ -54,38 +53,45 @@ final class AcquireAttempt {
     private final AcquireRetryState reaching = new AcquireRetryState();
     private final AtomicReference<LocalDeadlockDetector.@Nullable Wait> wait = new AtomicReference<>();
 
-    /**
-     * What is to be had.
-     *
-     * @param name the lock
-     * @param demand how much of it
-     * @param options how to wait, and how to hold
-     * @param manner how the claim waits; overridden by options that say to poll or not to wait
-     */
-    record Target(LockName name, Demand demand, AcquireOptions options, LockOperation.WaitMode manner) {
-        Target {
-            Objects.requireNonNull(options, "options");
-        }
-
-        boolean waits() {
-            return manner != LockOperation.WaitMode.TRY
-                    && !options.waitAtMost().filter(Duration::isZero).isPresent();
+    /** An attempt of the program. */
+    AcquireAttempt(LockClient client, AcquireTarget what) {
+        this(
+                client,
+                what,
+                what.mayRecall(),
+                client.reporter().accepts());
+        if (observed) {
+            client.reporter().follow(this, what);
         }
     }
 
-    AcquireAttempt(LockClient client, Target what) {
-        this(client, what, List.of());
-    }
-
-    /** An attempt to get other locks in the same claim as well. */
-    AcquireAttempt(LockClient client, Target what, List<LockName> together) {
+    private AcquireAttempt(LockClient client, AcquireTarget what, boolean recalls, boolean observed) {
         this.client = client;
         this.what = what;
-        this.together = together;
+        this.recalls = recalls;
+        this.observed = observed;
         giveUpAt = client.time().nanos()
                 + what.options().waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE / 4);
         whenDone(Runnable::run, (hold, failure) -> failTicketNumber(failure));
-        observed = client.reporter().follow(this, what);
+    }
+
+    /** An attempt that the client makes for itself. */
+    static AcquireAttempt unobserved(LockClient client, AcquireTarget what) {
+        return new AcquireAttempt(client, what, false, false);
+    }
+
+    /** An attempt that acts for this one, and ends with it. */
+    AcquireAttempt delegate(AcquireTarget again) {
+        AcquireAttempt other = new AcquireAttempt(client, again, false, observed);
+        other.keeper = keeper;
+        delegate = other;
+        return other;
+    }
+
+    /** Asks for a grant that is kept between holds. */
+    AcquireAttempt keptBy(KeptLock lock) {
+        keeper = lock;
+        return this;
     }
 
     /** Whoever waits for the number of a claim that ended before it had one hears how it ended. */
@@ -169,7 +175,7 @@ final class AcquireAttempt {
                 client.sessions().open(adapter, what.options().lease().orElse(client.lease()));
         ClaimId id = new ClaimId(session.id(), session.nextClaim());
         ClaimOrigin origin = new ClaimOrigin(client.holder(), what.options().purpose(), actor());
-        Claim claim = new Claim(id, what.demand(), origin, "", together);
+        Claim claim = new Claim(id, what.demand(), keeper == null ? origin : origin.kept(id), "", what.together());
         boolean looksOnce = lastTry || expired;
         LockOperation operation =
                 new LockOperation.Acquire(claim, looksOnce ? LockOperation.WaitMode.TRY : mannerOfClaim());
@@ -197,8 +203,12 @@ final class AcquireAttempt {
             queued(queued);
         } else if (updates instanceof ClaimUpdate.Granted granted) {
             granted(from, granted);
-        } else if (updates instanceof ClaimUpdate.Busy && polls() && !cancelled && !expired) {
-            lookAgainIn(nextPollDelay());
+        } else if (updates instanceof ClaimUpdate.Busy busy && !cancelled && (!expired || what.waitsBriefly())) {
+            if (busy.mayBeKept() && recalls) {
+                client.threads().recall(new KeptLockRecall(client, what, this)::run);
+            } else {
+                busy();
+            }
         } else if (updates instanceof ClaimUpdate.Refused refused) {
             fail(LockFailureTranslator.refused(what.name(), refused.refusal()));
         } else if (updates instanceof ClaimUpdate.Failed failed) {
@@ -221,13 +231,22 @@ final class AcquireAttempt {
         }
     }
 
+    /** The lock is not free. */
+    void busy() {
+        if (polls() && !cancelled && !expired) {
+            lookAgainIn(nextPollDelay());
+        } else {
+            done.complete(Optional.empty());
+        }
+    }
+
     /**
      * A waiter finds out that the holder is dead when it looks again. Who has less patience than that tries once more
-     * before it leaves, because trying looks too; else many short waits would never get past a dead holder.
+     * before it leaves, because trying looks too; else many short waits would never get past a dead holder. A try also waits for the recall of a kept lock.
      */
     private boolean gaveUpBeforeItLooked() {
         long patience = what.options().waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);
-        return !lastTry && patience <= client.adapterOf(what.name()).lookAgain();
+        return !lastTry && (patience <= client.adapterOf(what.name()).lookAgain() || what.waitsBriefly());
     }
 
     /** A place that is had too late is given back, and its number is told to nobody. */
@@ -241,18 +260,8 @@ final class AcquireAttempt {
 
     private void granted(ClaimUpdateTracker own, ClaimUpdate.Granted granted) {
         AcquireOptions options = what.options();
-        long now = client.time().nanos();
-        long longest = options.maxHold().map(Duration::toNanos).orElse(Long.MAX_VALUE);
-        if (!options.renewal()) {
-            longest = Math.min(longest, options.lease().orElse(client.lease()).toNanos());
-        }
-        HoldTerms terms = new HoldTerms(
-                what.name(),
-                now,
-                longest,
-                options.holdAtLeast().toNanos(),
-                LockInfoFactory.attached(
-                        granted.lock().attached(), granted.lock().now()));
+        HoldTerms terms = HoldTerms.of(client, what, granted.lock());
+        own.keptBy(keeper);
         own.actsFor(client.actorHere(options));
         if (observed) {
             own.recordHoldEnd();
@@ -269,7 +278,14 @@ final class AcquireAttempt {
             client.threads().request(hold::close);
         } else if (!ticketNumber.isDone()) {
             client.threads().requestOrRun(() -> drawAnew(hold));
-        } else if (!done.complete(Optional.of(hold))) {
+        } else {
+            complete(hold);
+        }
+    }
+
+    /** Ends with a hold, or releases one that comes too late. */
+    void complete(ClientHold hold) {
+        if (!done.complete(Optional.of(hold))) {
             client.threads().request(hold::close);
         }
     }
@@ -311,7 +327,7 @@ final class AcquireAttempt {
         }
     }
 
-    private void fail(RuntimeException failure) {
+    void fail(RuntimeException failure) {
         RuntimeException why = failure instanceof LockException known
                 ? LockFailureTranslator.about("name=" + what.name().value(), known)
                 : failure;
@@ -371,6 +387,10 @@ final class AcquireAttempt {
         ClaimUpdateTracker sent = handle;
         if (sent == null || sent.isAnswered()) {
             atLast.run();
+            AcquireAttempt other = delegate;
+            if (other != null) {
+                other.cancel();
+            }
         } else {
             sent.driver().withdrawUnlessAnswered(sent, !cancelled);
             client.time().at(client.time().nanos() + GRACE, atLast);

@@ -47,12 +47,12 @@ final class AtomicMultiLock implements MultiLock {
     private AcquireAttempt acquiring(AcquireOptions options, LockOperation.WaitMode manner) {
         return new AcquireAttempt(
                 client,
-                new AcquireAttempt.Target(
+                new AcquireTarget(
                         names.get(0),
                         Demand.of(LockMode.EXCLUSIVE),
                         AcquireOptionValidation.check(options, manner),
-                        manner),
-                names.subList(1, names.size()));
+                        manner,
+                        names.subList(1, names.size())));
     }
 
     @Override

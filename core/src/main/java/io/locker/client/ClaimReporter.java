@@ -33,8 +33,8 @@ final class ClaimReporter {
         observers.add(observer);
     }
 
-    /** Follows an attempt that has not started, wholly or not at all, so that gauges stay right; says which. */
-    boolean follow(AcquireAttempt attempt, AcquireAttempt.Target target) {
+    /** Whether to follow a new claim. Each is followed wholly or not at all, so that gauges stay right. */
+    boolean accepts() {
         if (observers.isEmpty()) {
             return false;
         }
@@ -42,26 +42,39 @@ final class ClaimReporter {
             warnOnce(warnedOfBacklog, "A lock observer is too slow, so some claims are not reported.", null);
             return false;
         }
+        return true;
+    }
+
+    private List<ClaimObserver> announce(AcquireTarget target) {
         List<ClaimObserver> audience = new ArrayList<>();
         for (LockObserver observer : observers) {
             shielded(() -> audience.add(observer.claimed(
                     target.options().nameTemplate(), target.demand().mode())));
         }
+        return audience;
+    }
+
+    /** Follows a hold that has just borrowed a kept grant. */
+    void followKept(AcquireTarget target, ClientHold grant, long askedAt) {
+        followHold(announce(target), grant, since(askedAt), true);
+    }
+
+    /** Follows an attempt that has not started. */
+    void follow(AcquireAttempt attempt, AcquireTarget target) {
+        List<ClaimObserver> audience = announce(target);
         long askedAt = client.time().nanos();
         attempt.whenDone(Runnable::run, (hold, failure) -> {
             Duration waited = since(askedAt);
             if (failure == null && hold.isPresent()) {
-                followHold(audience, hold.get(), waited);
+                followHold(audience, hold.get(), waited, hold.get().token().handOver() > 0);
             } else {
                 tell(audience, observer -> observer.notGranted(waited, outcome(target, failure)));
             }
         });
-        return true;
     }
 
-    private void followHold(List<ClaimObserver> audience, ClientHold hold, Duration waited) {
+    private void followHold(List<ClaimObserver> audience, ClientHold hold, Duration waited, boolean handedOver) {
         long grantedAt = client.time().nanos();
-        boolean handedOver = hold.token().handOver() > 0;
         tell(audience, observer -> observer.granted(waited, handedOver));
         hold.handle().whenHoldEnds(loss -> {
             Duration held = since(grantedAt);
@@ -72,7 +85,7 @@ final class ClaimReporter {
         });
     }
 
-    private static ClaimObserver.Outcome outcome(AcquireAttempt.Target target, @Nullable Throwable failure) {
+    private static ClaimObserver.Outcome outcome(AcquireTarget target, @Nullable Throwable failure) {
         if (failure == null) {
             return target.waits() ? ClaimObserver.Outcome.TIMEOUT : ClaimObserver.Outcome.BUSY;
         }

@@ -29,6 +29,7 @@ final class ClaimUpdateTracker {
     private volatile String actor = "";
     private volatile ClaimUpdate.@Nullable Queued queuePosition;
     private volatile @Nullable ClientHold hold;
+    private volatile @Nullable KeptLock keeper;
     private volatile @Nullable CompletableFuture<ClaimUpdate> conversion;
     private volatile @Nullable CompletableFuture<ClaimUpdate> attachment;
     private volatile @Nullable CompletableFuture<Optional<Loss.Reason>> holdEnd;
@@ -83,6 +84,24 @@ final class ClaimUpdateTracker {
 
     ClaimUpdate.@Nullable Queued queuePosition() {
         return queuePosition;
+    }
+
+    /** Whether the claim waited in the backend's queue, and not only behind a thread of this process. */
+    boolean queuedAtBackend() {
+        ClaimUpdate.Queued queued = queuePosition;
+        return queued != null && queued.number() != 0;
+    }
+
+    void keptBy(@Nullable KeptLock lock) {
+        keeper = lock;
+    }
+
+    /** If the grant is kept, that ends now. */
+    void stopKeeping() {
+        KeptLock lock = keeper;
+        if (lock != null) {
+            lock.end();
+        }
     }
 
     void holds(ClientHold present) {

@@ -45,13 +45,13 @@ final class ClientHold {
     private final LockClient client;
     private final ClaimUpdateTracker handle;
     private final Grant grant;
-    private final FencingToken token;
     private final HoldNotifications signals;
     private final LeakDetectingHold.HoldLogger log;
     private final LockModeConversion conversion;
     private final ReentrantLock changing = new ReentrantLock();
     private final ReentrantLock extending = new ReentrantLock();
     private final AtomicReference<State> state = new AtomicReference<>(State.HELD);
+    private volatile FencingToken token;
     private volatile HoldTerms terms;
     private volatile TimeSource.@Nullable Timer end;
     private volatile @Nullable Loss loss;
@@ -79,6 +79,12 @@ final class ClientHold {
         if (state.get() != State.HELD) {
             watch.clean();
         }
+    }
+
+    /** A kept grant goes on as the hold that borrowed it last. */
+    void continueAs(FencingToken borrowed, long takenAt) {
+        token = borrowed;
+        terms = new HoldTerms(name(), takenAt, terms.longest(), terms.least(), terms.attached());
     }
 
     /** The owner is gone. That may be what the program wants, so the lock stays taken: its work may go on. */
@@ -218,6 +224,8 @@ final class ClientHold {
     }
 
     void contended() {
+        client.keptLocks().contended(name(), grant.isKept());
+        handle.stopKeeping();
         signals.contended();
     }
 
@@ -229,6 +237,7 @@ final class ClientHold {
 
     /** Ends the hold against its holder's will; the first reason counts. */
     void lose(Loss.Reason reason, String detail) {
+        handle.stopKeeping();
         Loss told = new Loss(reason, name(), token, detail);
         if (state.compareAndSet(State.HELD, State.LOST)) {
             loss = told;
@@ -365,7 +374,8 @@ final class ClientHold {
         if (updates instanceof ClaimUpdate.Converted converted && state.compareAndSet(State.HELD, State.RELEASED)) {
             over();
             signals.end();
-            ClientHold changed = new ClientHold(client, handle, converted.grant(), terms);
+            Grant next = converted.grant().withTokenAtLeast(token.value());
+            ClientHold changed = new ClientHold(client, handle, next, terms);
             Loss.Reason overdue = handle.session().overdue();
             if (overdue != null) {
                 changed.lose(overdue, ""); // the session has told its holds before this one was among them
@@ -396,7 +406,7 @@ final class ClientHold {
     }
 
     /** Ends the hold, and has somebody tell the store. */
-    private void endBy(Executor sender) {
+    void endBy(Executor sender) {
         if (isPastDeadline() && state.get() == State.HELD) {
             lose(Loss.Reason.EXPIRED, "The deadline has passed.");
             client.threads().request(() -> sendRelease(lingerMicros()));

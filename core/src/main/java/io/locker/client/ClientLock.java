@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
+import org.jspecify.annotations.Nullable;
 
 /** A lock on a store, in one mode. */
 final class ClientLock implements DistributedLock {
@@ -51,15 +52,18 @@ final class ClientLock implements DistributedLock {
     }
 
     private AcquireAttempt acquiring(AcquireOptions options, LockOperation.WaitMode manner) {
-        AcquireOptions checked = AcquireOptionValidation.check(options, manner);
-        return new AcquireAttempt(client, new AcquireAttempt.Target(name, Demand.of(mode), checked, manner));
+        return new AcquireAttempt(client, target(options, manner));
+    }
+
+    private AcquireTarget target(AcquireOptions options, LockOperation.WaitMode manner) {
+        return new AcquireTarget(name, Demand.of(mode), AcquireOptionValidation.check(options, manner), manner);
     }
 
     @Override
     public Hold acquire(AcquireOptions options) throws InterruptedException {
         TimedWaits.throwIfInterrupted();
-        return LeakDetectingHold.of(
-                acquiring(options, LockOperation.WaitMode.QUEUE).start().awaitHold());
+        return Objects.requireNonNull(
+                client.keptLocks().acquire(target(options, LockOperation.WaitMode.QUEUE), AcquireAttempt::awaitHold));
     }
 
     /** Acquires for somebody who knows that the holder may be in this process. */
@@ -73,7 +77,9 @@ final class ClientLock implements DistributedLock {
 
     @Override
     public Optional<Hold> tryAcquire(AcquireOptions options) {
-        return client.tryAcquire(acquiring(options, LockOperation.WaitMode.TRY));
+        AcquireTarget target = target(options, LockOperation.WaitMode.TRY);
+        return Optional.ofNullable(
+                client.keptLocks().acquire(target, attempt -> attempt.join().orElse(null)));
     }
 
     @Override
@@ -98,16 +104,22 @@ final class ClientLock implements DistributedLock {
             try {
                 result = body.run(hold);
             } catch (Exception e) {
-                if (!hold.isValid() && !(e instanceof LockException) && hold instanceof LeakDetectingHold lost) {
+                if (!hold.isValid()
+                        && !(e instanceof LockException)
+                        && ordinary(hold) instanceof LeakDetectingHold lost) {
                     throw new LockLostException(lost.loss(), null, e);
                 }
                 throw e;
             }
-            if (!hold.isValid() && hold instanceof LeakDetectingHold lost && !lost.wasReleased()) {
+            if (!hold.isValid() && ordinary(hold) instanceof LeakDetectingHold lost && !lost.wasReleased()) {
                 throw new LockLostException(lost.loss(), result, null);
             }
             return result;
         }
+    }
+
+    private static @Nullable Hold ordinary(Hold hold) {
+        return hold instanceof KeptHold kept ? kept.toOrdinary() : hold;
     }
 
     @Override

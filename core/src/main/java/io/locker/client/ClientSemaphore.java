@@ -35,8 +35,7 @@ final class ClientSemaphore implements DistributedSemaphore {
 
     private AcquireAttempt acquiring(int permits, AcquireOptions options, LockOperation.WaitMode manner) {
         AcquireOptions checked = AcquireOptionValidation.check(options, manner);
-        return new AcquireAttempt(
-                client, new AcquireAttempt.Target(name, Demand.permits(permits, limit), checked, manner));
+        return new AcquireAttempt(client, new AcquireTarget(name, Demand.permits(permits, limit), checked, manner));
     }
 
     @Override

@@ -21,6 +21,7 @@ final class ClientThreads {
     private static final int IO_THREADS = 4;
 
     private final ThreadPoolExecutor requests = pool("locker-io", IO_THREADS);
+    private final ThreadPoolExecutor recalls = pool("locker-recall", 16);
     private final ThreadPoolExecutor heartbeats = pool("locker-heartbeat", 1);
     private final ThreadPoolExecutor callbacks = pool("locker-callback", 1);
     private final ThreadPoolExecutor logs = pool("locker-log", 1);
@@ -54,6 +55,13 @@ final class ClientThreads {
     /** The same; after the end on this thread, which then hears that it is too late. */
     void requestOrRun(Runnable task) {
         if (!request(task)) {
+            task.run();
+        }
+    }
+
+    /** What a try asks about a lock that may be kept. It waits for the answer, and must not hold up releases. */
+    void recall(Runnable task) {
+        if (!execute(recalls, task)) {
             task.run();
         }
     }
@@ -146,6 +154,7 @@ final class ClientThreads {
     /** Lets what is queued finish, and takes nothing new. Waits a moment for the log, as the process may end next. */
     void close() {
         requests.shutdown();
+        recalls.shutdown();
         heartbeats.shutdown();
         callbacks.shutdown();
         workers.shutdown();

@@ -4,6 +4,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.protocol.LockOperation;
+import io.locker.service.ServiceMessage.LockDetails;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +19,21 @@ import java.util.Optional;
  * @param attached what was attached to the lock
  */
 record HoldTerms(LockName name, long grantedAt, long longest, long least, Optional<LockInfo.AttachedValue> attached) {
+
+    /** The terms of a hold that is granted now. */
+    static HoldTerms of(LockClient client, AcquireTarget target, LockDetails lock) {
+        AcquireOptions options = target.options();
+        long longest = options.maxHold().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+        if (!options.renewal()) {
+            longest = Math.min(longest, options.lease().orElse(client.lease()).toNanos());
+        }
+        return new HoldTerms(
+                target.name(),
+                client.time().nanos(),
+                longest,
+                options.holdAtLeast().toNanos(),
+                LockInfoFactory.attached(lock.attached(), lock.now()));
+    }
 
     boolean hasEnd() {
         return longest != Long.MAX_VALUE;

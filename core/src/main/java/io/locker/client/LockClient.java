@@ -1,5 +1,7 @@
 package io.locker.client;
 
+import io.locker.statemachine.ClaimOrigin;
+import io.locker.statemachine.Demand;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedLock;
@@ -49,6 +51,7 @@ public final class LockClient implements AutoCloseable {
     private final ClientThreads threads = new ClientThreads();
     private final SessionPool sessions = new SessionPool(this);
     private final BackendAdapter.PartitionRouter places;
+    private final KeptLocks keptLocks;
     private final Set<AcquireAttempt> pollingAttempts = ConcurrentHashMap.newKeySet();
     private final LocalDeadlockDetector actorWaits = new LocalDeadlockDetector();
     private final ClaimReporter reporter = new ClaimReporter(this);
@@ -63,8 +66,10 @@ public final class LockClient implements AutoCloseable {
      * @param requestTimeout how long a call waits for the backend at most
      * @param holder who the client is, as shown to others
      * @param time the clock and the timers
+     * @param keepsLocks whether it keeps locks that it takes again and again
      */
-    public record Settings(Duration lease, Duration requestTimeout, String holder, TimeSource time) {}
+    public record Settings(
+            Duration lease, Duration requestTimeout, String holder, TimeSource time, boolean keepsLocks) {}
 
     /**
      * Makes a client of a store. No I/O.
@@ -75,6 +80,7 @@ public final class LockClient implements AutoCloseable {
     public LockClient(StoreBackend store, Settings settings) {
         this.settings = settings;
         places = new BackendAdapter.PartitionRouter(this, store, List.of(new StoreAdapter(this, store)));
+        keptLocks = new KeptLocks(this, settings.keepsLocks());
     }
 
     /**
@@ -91,6 +97,7 @@ public final class LockClient implements AutoCloseable {
                 log.partitions().stream()
                         .map(one -> new LogAdapter(this, one, ParticipantSettings.of(SessionPool.newId())))
                         .toList());
+        keptLocks = new KeptLocks(this, settings.keepsLocks());
     }
 
     /**
@@ -103,6 +110,7 @@ public final class LockClient implements AutoCloseable {
         this.settings = settings;
         ParticipantSettings figures = ParticipantSettings.of(SessionPool.newId());
         places = new BackendAdapter.PartitionRouter(this, service, List.of(new ServiceAdapter(this, service, figures)));
+        keptLocks = new KeptLocks(this, settings.keepsLocks());
     }
 
     TimeSource time() {
@@ -131,6 +139,10 @@ public final class LockClient implements AutoCloseable {
 
     SessionPool sessions() {
         return sessions;
+    }
+
+    KeptLocks keptLocks() {
+        return keptLocks;
     }
 
     ClaimReporter reporter() {
@@ -306,6 +318,9 @@ public final class LockClient implements AutoCloseable {
 
     LockInfo breakHolds(LockName name, String reason) {
         LockInfo before = inspect(name);
+        if (before.holders().stream().anyMatch(KeptLockRecall::mayBeUnused) && recall(name)) {
+            return before;
+        }
         BackendAdapter adapter = adapterOf(name);
         SessionDriver session = sessions.open(adapter, lease());
         CompletableFuture<ClaimUpdate> done = new CompletableFuture<>();
@@ -322,6 +337,21 @@ public final class LockClient implements AutoCloseable {
                     "The backend did not answer in time, and the lock may be broken later. name=" + name.value(), null);
         }
         return before;
+    }
+
+    /**
+     * Ends the keeping of a lock before a break, so that the keeper begins no hold on the broken grant. Says whether
+     * the lock came back, which leaves nothing to break.
+     */
+    private boolean recall(LockName name) {
+        AcquireTarget briefly = new AcquireTarget(name, Demand.exclusive(), AcquireOptions.within(Duration.ofMillis(ClaimOrigin.RECALL_MILLIS)), LockOperation.WaitMode.QUEUE);
+        try {
+            Optional<ClientHold> hold = AcquireAttempt.unobserved(this, briefly).start().join();
+            hold.ifPresent(ClientHold::close);
+            return hold.isPresent();
+        } catch (LockException refused) {
+            return false; // a user may have the right to break a lock, and not to take it
+        }
     }
 
     /** Takes a lock if it is free now. */

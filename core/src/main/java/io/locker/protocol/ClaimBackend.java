@@ -58,9 +58,14 @@ interface ClaimBackend<C extends ProcessWideClaim> {
     /** Whether others wait at the backend for the lock of a claim. */
     boolean isContended(C claim, long now);
 
+    /** Whether a kept grant may be all that is in the way of a claim. */
+    boolean mayBeKept(C claim);
+
     /** Whether a claim has a place of its own, so that nobody in this process queues behind it. */
     default boolean standsAlone(Claim claim) {
-        return !claim.together().isEmpty() || claim.carriesWork();
+        return !claim.together().isEmpty()
+                || claim.carriesWork()
+                || claim.origin().isKept();
     }
 
     /** Why a claim does not go to the end of the queue if its place there is gone; null if it does. */

@@ -257,7 +257,11 @@ public abstract class ClaimLifecycle<C extends ProcessWideClaim> implements Clai
     /** The backend did not let a claim in. */
     protected final void refused(C claim, Reply reply) {
         index.remove(claim);
-        tell(ClaimUpdate.refused(claim.owner.id(), reply));
+        ClaimId owner = claim.owner.id();
+        tell(
+                reply instanceof Reply.Busy
+                        ? new ClaimUpdate.Busy(owner, mayBeKept(claim))
+                        : ClaimUpdate.refused(owner, reply));
         detachQueue(claim);
     }
 

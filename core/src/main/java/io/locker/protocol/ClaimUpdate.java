@@ -41,7 +41,7 @@ public sealed interface ClaimUpdate {
      */
     static ClaimUpdate refused(ClaimId id, Reply reply) {
         if (reply instanceof Reply.Busy) {
-            return new Busy(id);
+            return new Busy(id, false);
         }
         if (reply instanceof Reply.Deadlock deadlock) {
             return new Failed(
@@ -81,8 +81,9 @@ public sealed interface ClaimUpdate {
      * The lock is not free, or not for the mode that was tried.
      *
      * @param id the claim, which is gone if it was an acquire
+     * @param mayBeKept whether a kept grant may be all that is in the way of an acquire
      */
-    record Busy(ClaimId id) implements ClaimUpdate {}
+    record Busy(ClaimId id, boolean mayBeKept) implements ClaimUpdate {}
 
     /**
      * The operation makes no sense or a limit is reached.

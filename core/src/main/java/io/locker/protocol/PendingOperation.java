@@ -75,6 +75,14 @@ final class PendingOperation {
                 && (timeIsUp || acquire.manner() == LockOperation.WaitMode.TRY);
     }
 
+    /** Whether it may go in one write with the release of the kept grant before it. It gets one chance for that. */
+    boolean replacesKeptGrant() {
+        return operation instanceof LockOperation.Acquire acquire
+                && acquire.claim().origin().isKept()
+                && tries()
+                && !refused;
+    }
+
     /** Whether it only sees to it that a hold keeps its mode. */
     boolean keepsModeOf(@Nullable ProcessWideClaim claim) {
         return claim != null

@@ -105,7 +105,8 @@ final class PlannedWrite {
         boolean servesOthers = any(PlannedOperation::servesOthers);
         for (int last = steps.size() - 1; last >= 0; last--) {
             PlannedOperation step = steps.get(last);
-            if (step.isNewcomer() && (servesOthers || step.need == RequiredStep.POST)) {
+            if (step.isNewcomer()
+                    && ((servesOthers && !step.pending.replacesKeptGrant()) || step.need == RequiredStep.POST)) {
                 step.leftOut = true;
                 state.withdraw(step.pending.at, context);
             }

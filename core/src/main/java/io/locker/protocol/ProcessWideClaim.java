@@ -131,7 +131,7 @@ public abstract class ProcessWideClaim {
 
     /** Takes another mode; a weaker one keeps the token that hand-overs have raised. */
     public final void convert(Grant converted) {
-        grant = new Grant(converted.claim(), Math.max(converted.token(), held().token()), converted.since());
+        grant = converted.withTokenAtLeast(held().token());
     }
 
     /** It as fields for a message. */

@@ -157,6 +157,11 @@ final class StoreLockClaims extends ClaimLifecycle<StoreLockClaims.StoreClaim> {
     }
 
     @Override
+    public boolean mayBeKept(StoreClaim claim) {
+        return seen == null || seen.coming().hasKeptGrant();
+    }
+
+    @Override
     public int inFrontOf(StoreClaim claim) {
         return claim.inFront();
     }

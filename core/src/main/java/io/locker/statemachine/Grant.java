@@ -26,6 +26,16 @@ public record Grant(Claim claim, long token, long since) {
         return claim.origin().isKept() && claim.demand().isExclusive();
     }
 
+    /**
+     * Returns the grant with the token that a process has reached without the backend, if that is greater.
+     *
+     * @param reached the token of the process
+     * @return the grant as the process knows it
+     */
+    public Grant withTokenAtLeast(long reached) {
+        return new Grant(claim, Math.max(token, reached), since);
+    }
+
     Grant stamped(long revisionToken, long writtenAt) {
         return isOpen() ? new Grant(claim, revisionToken, writtenAt) : this;
     }

@@ -130,7 +130,16 @@ public abstract sealed class LockView permits LockTransitions {
      * @return whether a claim that queues may get the lock at once
      */
     public final boolean isKept() {
-        return waiting() == 0 && holders.size() == 1 && grants().stream().anyMatch(Grant::isKept);
+        return waiting() == 0 && hasKeptGrant();
+    }
+
+    /**
+     * Returns whether the lock has a kept grant, whoever waits for it.
+     *
+     * @return whether it has
+     */
+    public final boolean hasKeptGrant() {
+        return holders.size() == 1 && grants().stream().anyMatch(Grant::isKept);
     }
 
     /**

@@ -22,6 +22,9 @@ interface ClaimStatusSource {
     /** Whether a grant that was told can be forgotten there, and the claim be granted once more. */
     boolean mayForget();
 
+    /** Whether a kept grant may be in the way of a claim. */
+    boolean mayBeKept(TableClaim claim);
+
     /** How many claims are in front of one, as far as is known. */
     int position(TableClaim claim);
 
@@ -53,6 +56,12 @@ interface ClaimStatusSource {
         @Override
         public boolean mayForget() {
             return true;
+        }
+
+        @Override
+        public boolean mayBeKept(TableClaim claim) {
+            return claim.names().stream()
+                    .anyMatch(name -> table.lock(name).filter(LockView::hasKeptGrant).isPresent());
         }
 
         @Override

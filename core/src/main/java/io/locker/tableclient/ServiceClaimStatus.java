@@ -47,6 +47,11 @@ final class ServiceClaimStatus implements ClaimStatusSource {
     }
 
     @Override
+    public boolean mayBeKept(TableClaim claim) {
+        return true; // a service does not say why a lock is busy
+    }
+
+    @Override
     public int position(TableClaim claim) {
         return claim.inFront();
     }

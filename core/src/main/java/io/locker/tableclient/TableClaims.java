@@ -143,6 +143,11 @@ final class TableClaims extends ClaimLifecycle<TableClaim> {
     // What is known of the table.
 
     @Override
+    public boolean mayBeKept(TableClaim claim) {
+        return ground.mayBeKept(claim);
+    }
+
+    @Override
     public int inFrontOf(TableClaim claim) {
         return ground.position(claim);
     }

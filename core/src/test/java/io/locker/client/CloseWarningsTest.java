@@ -41,7 +41,7 @@ final class CloseWarningsTest {
         List<Hold> holds = new ArrayList<>();
         Logger.getLogger("").addHandler(handler);
         try (LockClient client =
-                new LockClient(store, new LockClient.Settings(patience, patience, "me", TimeSource.system()))) {
+                new LockClient(store, new LockClient.Settings(patience, patience, "me", TimeSource.system(), false))) {
             for (int i = 0; i < 120; i++) {
                 holds.add(client.lock(new LockName("left-open/" + i), LockMode.EXCLUSIVE)
                         .acquire());

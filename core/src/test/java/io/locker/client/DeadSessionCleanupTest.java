@@ -57,7 +57,8 @@ final class DeadSessionCleanupTest {
                     return method.invoke(store, arguments);
                 });
         try (LockClient client = new LockClient(
-                watched, new LockClient.Settings(Duration.ofMinutes(1), Duration.ofSeconds(5), "sweeper", time))) {
+                watched,
+                new LockClient.Settings(Duration.ofMinutes(1), Duration.ofSeconds(5), "sweeper", time, false))) {
             return new DeadSessionCleanup(new StoreAdapter(client, watched), watched).clear(store.names("", "", 100));
         }
     }

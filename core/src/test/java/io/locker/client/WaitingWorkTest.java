@@ -48,7 +48,7 @@ class WaitingWorkTest {
     private static LockClient open(String uri) {
         Duration timeout = Duration.ofSeconds(10);
         TimeSource time = TimeSource.system();
-        LockClient.Settings settings = new LockClient.Settings(Duration.ofSeconds(20), timeout, "test", time);
+        LockClient.Settings settings = new LockClient.Settings(Duration.ofSeconds(20), timeout, "test", time, false);
         Backend backend = new MemoryBackendProvider().open(new OpenRequest(BackendUri.parse(uri), timeout, time));
         return backend instanceof StoreBackend store
                 ? new LockClient(store, settings)

@@ -268,7 +268,7 @@ class StoreLockClientTest {
             lockClient.answer(new BackendResponse.DeadSessions(Set.of()), now);
 
             assertThat(lockClient.next(now)).isNull();
-            assertThat(lockClient.updates()).containsExactly(new ClaimUpdate.Busy(OWN));
+            assertThat(lockClient.updates()).containsExactly(new ClaimUpdate.Busy(OWN, false));
         }
 
         @Test

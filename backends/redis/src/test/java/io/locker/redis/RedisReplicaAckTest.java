@@ -62,7 +62,7 @@ final class RedisReplicaAckTest {
     }
 
     private static LockerOptions holder(String name) {
-        return LockerOptions.defaults()
+        return LockerOptions.defaults().withKeptLocks(false)
                 .withHolder(name)
                 .withLease(Duration.ofSeconds(10))
                 .withRequestTimeout(Duration.ofSeconds(2));

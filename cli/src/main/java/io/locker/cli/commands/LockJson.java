@@ -45,6 +45,7 @@ final class LockJson {
                 .string("token", holder.token().toString())
                 .number("heldForMillis", holder.heldFor().map(Duration::toMillis))
                 .bool("released", holder.grant().released())
+                .bool("kept", holder.isKept())
                 .toString();
     }
 

@@ -42,7 +42,8 @@ final class LockText {
             page.append("\n  free");
         }
         for (Holder holder : info.holders()) {
-            page.append("\n  held by ").append(HolderText.who(holder.holder(), holder.purpose()));
+            page.append(holder.isKept() ? "\n  kept by " : "\n  held by ")
+                    .append(HolderText.who(holder.holder(), holder.purpose()));
             page.append(share(holder.share()));
             holder.heldFor().ifPresent(held -> page.append(" for ").append(Durations.describe(held)));
             page.append(", token ").append(holder.token());

@@ -1,5 +1,7 @@
 package io.locker.cli.commands;
 
+import io.locker.api.LockException;
+import io.locker.api.Hold;
 import io.locker.Locker;
 import io.locker.api.DistributedLock;
 import io.locker.api.LockInfo;
@@ -40,7 +42,7 @@ final class WaitCommand implements Callable<Integer> {
         try (Locker locker = patience.retryUntilDeadline(where::open, WaitCommand::pauseUntil)) {
             DistributedLock lock = locker.lock(checked);
             LockInfo info = patience.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
-            while (!info.isFree()) {
+            while (!info.isFree() && !isKeptUnused(lock, info)) {
                 if (longest != null && System.nanoTime() - start >= longest.toNanos()) {
                     throw new CommandException(ExitCode.BUSY, "The lock is still held. " + info.explain());
                 }
@@ -49,6 +51,15 @@ final class WaitCommand implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** Only a recall shows whether a kept lock is in use. */
+    private static boolean isKeptUnused(DistributedLock lock, LockInfo info) {
+        try {
+            return info.holders().get(0).isKept() && lock.tryAcquire().map(Hold::release).isPresent();
+        } catch (LockException unknown) {
+            return false; // a user may only have the right to inspect
+        }
     }
 
     private static void pauseUntil(long end) throws InterruptedException {

@@ -45,7 +45,8 @@ public final class ConnectionSettings {
         if (uri.scheme().matches("(redis|valkey|locker).*")) {
             Chatter.stop();
         }
-        LockerOptions options = new LockerOptions(lease, REQUEST_TIMEOUT, holder(), TimeSource.system());
+        LockerOptions options =
+                new LockerOptions(lease, REQUEST_TIMEOUT, holder(), TimeSource.system()).withKeptLocks(false);
         try {
             return Locker.open(address, options);
         } catch (IllegalArgumentException e) {

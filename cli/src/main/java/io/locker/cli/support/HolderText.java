@@ -39,7 +39,8 @@ public final class HolderText {
             return "held by nobody";
         }
         LockInfo.Holder first = holders.get(0);
-        StringBuilder text = new StringBuilder("held by ").append(who(first.holder(), first.purpose()));
+        StringBuilder text = new StringBuilder(first.isKept() ? "kept by " : "held by ")
+                .append(who(first.holder(), first.purpose()));
         if (holders.size() > 1) {
             text.append(" and ").append(holders.size() - 1).append(holders.size() == 2 ? " other" : " others");
         }

@@ -60,11 +60,13 @@ final class InspectionCommandsTest extends CommandTest {
             assertThat(masked(list.out(), holder))
                     .isEqualTo("[\n{\"name\":\"a\",\"free\":false,\"limit\":0,\"holders\":[{\"holder\":\"HOST:OTHER\","
                             + "\"session\":\"SESSION\",\"purpose\":\"sh\",\"mode\":\"exclusive\",\"permits\":0,"
-                            + "\"token\":\"TOKEN\",\"heldForMillis\":AGE,\"released\":false}],\"waiters\":[],"
+                            + "\"token\":\"TOKEN\",\"heldForMillis\":AGE,\"released\":false,\"kept\":false}],"
+                            + "\"waiters\":[],"
                             + "\"value\":null},\n"
                             + "{\"name\":\"ö\",\"free\":false,\"limit\":0,\"holders\":[{\"holder\":\"HOST:PID\","
                             + "\"session\":\"SESSION\",\"purpose\":\"sh\",\"mode\":\"exclusive\",\"permits\":0,"
-                            + "\"token\":\"TOKEN\",\"heldForMillis\":AGE,\"released\":false}],\"waiters\":[],"
+                            + "\"token\":\"TOKEN\",\"heldForMillis\":AGE,\"released\":false,\"kept\":false}],"
+                            + "\"waiters\":[],"
                             + "\"value\":null}\n]\n");
         }
 

@@ -1,5 +1,6 @@
 package io.locker.server.remote;
 
+import io.locker.api.AcquireOptions;
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,6 +26,10 @@ import java.util.function.Supplier;
  */
 public final class ContendingClients implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** A hold with a limit is not kept, so each one shows that the server works. */
+    private static final AcquireOptions NEVER_KEPT = within(PATIENCE).maxHold(Duration.ofHours(1));
+
     private static final Duration HEALED = Duration.ofSeconds(5);
 
     private final FencedRegister register = new FencedRegister();
@@ -57,7 +62,7 @@ public final class ContendingClients implements AutoCloseable {
     private void takeTurns(Locker locker, String who) {
         while (!over.get()) {
             long asked = System.nanoTime();
-            try (Hold hold = locker.lock("turns").acquire(within(PATIENCE))) {
+            try (Hold hold = locker.lock("turns").acquire(NEVER_KEPT)) {
                 long granted = System.nanoTime();
                 register.access(hold.token(), who, ResourceAccess.Kind.WRITE);
                 long used = System.nanoTime();

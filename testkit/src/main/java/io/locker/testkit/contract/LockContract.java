@@ -172,6 +172,14 @@ public abstract class LockContract {
     }
 
     @Nested
+    class KeptLocks extends KeptLockContract {
+        @Override
+        ContractFixture fixture() {
+            return fixture;
+        }
+    }
+
+    @Nested
     class JucLock extends JucLockContract {
         @Override
         ContractFixture fixture() {

@@ -1,5 +1,6 @@
 package io.locker.testkit.contract;
 
+import io.locker.LockerOptions;
 import static io.locker.api.AcquireOptions.defaults;
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -335,7 +336,9 @@ abstract class WaitingContract extends ContractPart {
     @DetectsKnownFault("C7")
     void amongManyWhoAskAllTheTimeNobodyStarves() throws Exception {
         List<CompletableFuture<Integer>> busy = new ArrayList<>();
-        List<Client> many = List.of(fixture().client("a"), fixture().client("b"));
+        // A head start on a kept lock would count thousands of turns for which nobody waited.
+LockerOptions plain = LockerOptions.defaults().withLease(ContractFixture.LONG_LEASE).withKeptLocks(false);
+List<Client> many = List.of(fixture().client(plain), fixture().client(plain));
         Client single = fixture().client("single");
         take(single).release();
         long end = System.nanoTime() + Duration.ofSeconds(3).toNanos();

@@ -41,7 +41,7 @@ final class LogJoiningTest {
     private final Locker first = client();
 
     private Locker client() {
-        return Locker.using(log.open(), LockerOptions.defaults());
+        return Locker.using(log.open(), LockerOptions.defaults().withKeptLocks(false));
     }
 
     @AfterEach

@@ -18,6 +18,7 @@ record LockerProperties(
         @Nullable Duration requestTimeout,
         @DefaultValue("15s") Duration startupTimeout,
         @Nullable String holder,
+        @DefaultValue("true") boolean keepLocks,
         @DefaultValue("locker/health") String healthLock) {
 
     /** A connection that the application has anyway. */
@@ -33,6 +34,7 @@ record LockerProperties(
                 : defaults.holder();
         return defaults.withLease(Objects.requireNonNullElse(lease, defaults.lease()))
                 .withRequestTimeout(Objects.requireNonNullElse(requestTimeout, defaults.requestTimeout()))
-                .withHolder(Objects.requireNonNullElse(holder, process));
+                .withHolder(Objects.requireNonNullElse(holder, process))
+                .withKeptLocks(keepLocks);
     }
 }

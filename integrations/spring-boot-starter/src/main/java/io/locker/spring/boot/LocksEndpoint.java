@@ -71,6 +71,7 @@ public final class LocksEndpoint {
         fields.put("token", holder.token().toString()); // JavaScript would round the number
         holder.heldFor().ifPresent(held -> fields.put("heldMillis", held.toMillis()));
         fields.put("released", holder.grant().released());
+        fields.put("kept", holder.isKept());
         return fields;
     }
 

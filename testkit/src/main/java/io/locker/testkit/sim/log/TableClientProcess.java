@@ -123,7 +123,8 @@ abstract class TableClientProcess implements CallerProcess {
     /** Who may hold one lock while he waits for another says who he is; the others wait in line. */
     private LockOperation asSent(LockOperation operation) {
         if (!(operation instanceof LockOperation.Acquire acquire)
-                || world.habits().nested() > 0) {
+                || world.habits().nested() > 0
+                || acquire.claim().origin().isKept()) {
             return operation;
         }
         Claim claim = acquire.claim();

@@ -48,6 +48,7 @@ final class StoreClientProcess implements CallerProcess {
     private int sessions;
     private long alarm = Long.MAX_VALUE;
     private boolean closing;
+    private boolean gathering;
 
     StoreClientProcess(StoreWorld world, int number, SimProcess host, NetworkLink wire) {
         this.world = world;
@@ -118,6 +119,14 @@ final class StoreClientProcess implements CallerProcess {
     }
 
     @Override
+    public void inOneStep(Runnable operations) {
+        gathering = true;
+        operations.run();
+        gathering = false;
+        pump();
+    }
+
+    @Override
     public void hears(ClaimId claim, Caller caller) {
         callers.put(claim, caller);
     }
@@ -172,6 +181,9 @@ final class StoreClientProcess implements CallerProcess {
 
     /** Does whatever is to be done now, and sets the alarm for what is to be done later. */
     private void pump() {
+        if (gathering) {
+            return;
+        }
         pumpSessions();
         for (StoreLockClient lockClient : List.copyOf(lockClients.values())) {
             pumpLockClient(lockClient);

@@ -35,6 +35,7 @@ public final class Caller {
     final SeededRandom dice;
     private final int number;
     private final WorkUnderLock work = new WorkUnderLock(this);
+    private @Nullable SimKeptLock kept;
     private @Nullable Caller inner;
     private @Nullable Runnable whenIdle;
     private State state = State.IDLE;
@@ -139,7 +140,7 @@ public final class Caller {
 
     @Nullable
     Caller inner() {
-        return inner;
+        return kept == null ? inner : null; // a client keeps no lock for a caller that relies on the deadlock search
     }
 
     void become(State next) {
@@ -162,6 +163,7 @@ public final class Caller {
     public void live() {
         become(State.IDLE);
         claim = null;
+        kept = null;
         wasGranted = false;
         lease = null;
         together = List.of();
@@ -224,8 +226,26 @@ public final class Caller {
             later(world.habits().patience(dice), this::withdraw);
         }
         String actor = world.has(PlantedBug.DEADLOCK_UNNOTICED) ? "" : "caller-" + number;
-        Claim operation = new Claim(id, demand, new ClaimOrigin("", "", actor), "", together);
-        client.want(lock.name(), new LockOperation.Acquire(operation, manner), this);
+        boolean mayKeep = demand.isExclusive() && together.isEmpty() && whenIdle == null && !awaitsNumber;
+        kept = mayKeep && SimKeptLock.isChosen(id) ? new SimKeptLock(this) : null;
+        ask(new ClaimOrigin("", "", actor), manner);
+    }
+
+    private void ask(ClaimOrigin origin, LockOperation.WaitMode manner) {
+        Claim asked = new Claim(claim(), demand, kept == null ? origin : origin.kept(claim()), "", together);
+        client.want(lock.name(), new LockOperation.Acquire(asked, manner), this);
+    }
+
+    /** Releases a kept grant whose tokens are spent, and tries for the next. */
+    void replaceGrant() {
+        ClaimId spent = claim();
+        claim = new ClaimId(lease().id(), lease().nextClaim());
+        wasGranted = false;
+        become(State.WAITING);
+        client.inOneStep(() -> {
+            client.want(lock.name(), new LockOperation.Release(spent, 0), this);
+            ask(ClaimOrigin.NONE, LockOperation.WaitMode.TRY);
+        });
     }
 
     /** Gives up, also while all is well; one whose time is up still takes what it was granted before. */
@@ -275,6 +295,9 @@ public final class Caller {
         if (updates instanceof ClaimUpdate.Busy && state == State.WAITING) {
             world.busy(lock.name(), claim, since);
         }
+        if (updates instanceof ClaimUpdate.Contended && kept != null) {
+            kept.recalled();
+        }
         boolean about = updates instanceof ClaimUpdate.Queued
                 || updates instanceof ClaimUpdate.Contended
                 || updates instanceof ClaimUpdate.Done;
@@ -309,7 +332,9 @@ public final class Caller {
             holdings.add(beside);
             world.holds().begins(beside);
         }
-        work.begin(world.habits().works(dice));
+        if (kept == null || !kept.granted(token)) {
+            work.begin(world.habits().works(dice));
+        }
     }
 
     /** Has the lock under the claim of another caller of the process; only as a planted bug. */
@@ -359,7 +384,7 @@ public final class Caller {
         }
     }
 
-    private void endHolding() {
+    void endHolding() {
         holdings.forEach(world.holds()::ended);
         holdings.clear();
     }

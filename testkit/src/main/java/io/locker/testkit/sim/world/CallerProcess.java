@@ -41,6 +41,15 @@ public interface CallerProcess {
     void want(LockName name, LockOperation operation, Caller caller);
 
     /**
+     * Takes several operations before it sends any of them. That matters only where it changes the requests.
+     *
+     * @param operations calls {@link #want} for each
+     */
+    default void inOneStep(Runnable operations) {
+        operations.run();
+    }
+
+    /**
      * Has the updates about a claim told to another caller.
      *
      * @param claim the claim

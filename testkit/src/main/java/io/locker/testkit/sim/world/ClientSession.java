@@ -154,6 +154,11 @@ public final class ClientSession implements HoldChecker.Validity {
         return now - believed < 0 || (isAlive() && now - keeper.deadline() < 0);
     }
 
+    /** Until when its holds are good, on the clock of its process. */
+    long deadline() {
+        return isAlive() ? keeper.deadline() : clock.now();
+    }
+
     @Override
     public boolean isJudged() {
         return judged;

@@ -61,6 +61,18 @@ public enum PlantedBug {
     HAND_OVER_WITHOUT_TOKEN,
     /** A lock is handed on inside a process for as long as somebody there wants it. */
     HAND_OVER_UNBOUNDED,
+    /** A kept lock is taken again without a look at the clock. */
+    KEPT_PAST_DEADLINE,
+
+    /** A kept lock counts on into the next revision, which the backend may give to somebody else. */
+    KEPT_TOKENS_OVERRUN,
+
+    /** A kept lock that somebody recalls is given back although a hold uses it. */
+    KEPT_RECALLED_IN_USE,
+
+    /** A kept lock is given back neither when it is recalled nor when it is idle. */
+    KEPT_FOR_EVER,
+
     /** Whoever releases a lock does not look at what the answer shows: that the next one has left, say. */
     REST_LEFT_TO_OTHERS,
     /** A ticket is told the number that it would get if the inbox stayed as it is. */

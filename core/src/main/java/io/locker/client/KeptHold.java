@@ -1,0 +1,207 @@
+package io.locker.client;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.FencingToken;
+import io.locker.api.Hold;
+import io.locker.api.LockInfo;
+import io.locker.api.LockMode;
+import io.locker.api.LockName;
+import io.locker.api.Loss;
+import io.locker.api.Release;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A hold that borrows the grant of a {@link KeptLock}, with a token of its own. It either gives the grant back, or
+ * becomes an ordinary hold and forwards everything to that. Both happen under the guard of the kept lock.
+ */
+final class KeptHold implements Hold {
+
+    private final KeptLock lock;
+    private final ClientHold grant;
+    private final long token;
+    private final long takenAt;
+    private final Thread taker = Thread.currentThread();
+    private volatile boolean released;
+    private volatile @Nullable LeakDetectingHold ordinary;
+    private @Nullable List<Consumer<Hold>> subscriptions;
+
+    KeptHold(KeptLock lock, ClientHold grant, long token, long takenAt) {
+        this.lock = lock;
+        this.grant = grant;
+        this.token = token;
+        this.takenAt = takenAt;
+    }
+
+    ClientHold grant() {
+        return grant;
+    }
+
+    void markReleased() {
+        released = true;
+    }
+
+    void becomeOrdinary() {
+        grant.continueAs(token(), takenAt);
+        LeakDetectingHold own = LeakDetectingHold.of(grant, taker);
+        ordinary = own;
+        if (subscriptions != null) {
+            subscriptions.forEach(subscription -> subscription.accept(own));
+        }
+    }
+
+    /** Makes this an ordinary hold and returns that; null if it has given the grant back. */
+    @Nullable
+    LeakDetectingHold toOrdinary() {
+        lock.ifBorrowedBy(this, lock::end);
+        return ordinary;
+    }
+
+    private Hold requireOrdinary() {
+        Hold own = toOrdinary();
+        if (own == null) {
+            throw new IllegalStateException("The hold was released. name=" + name().value() + " token=" + token);
+        }
+        return own;
+    }
+
+    /** A loss or a waiter makes the hold an ordinary one first, so a subscription can wait until then. */
+    private void subscribe(Consumer<Hold> subscription) {
+        boolean waits = lock.ifBorrowedBy(this, () -> {
+            subscriptions = subscriptions != null ? subscriptions : new ArrayList<>();
+            subscriptions.add(subscription);
+        });
+        Hold own = ordinary;
+        if (!waits && own != null) {
+            subscription.accept(own);
+        }
+    }
+
+    @Override
+    public LockName name() {
+        return grant.name();
+    }
+
+    @Override
+    public LockMode mode() {
+        return LockMode.EXCLUSIVE;
+    }
+
+    @Override
+    public FencingToken token() {
+        return new FencingToken(token);
+    }
+
+    @Override
+    public String session() {
+        return grant.session();
+    }
+
+    @Override
+    public boolean isValid() {
+        return !released && grant.isValid();
+    }
+
+    @Override
+    public Duration remaining() {
+        return released ? Duration.ZERO : grant.remaining();
+    }
+
+    @Override
+    public void check() {
+        if (!isValid()) {
+            requireOrdinary().check();
+        }
+    }
+
+    @Override
+    public void extend(Duration maxHold, Duration holdAtLeast) {
+        requireOrdinary().extend(maxHold, holdAtLeast);
+    }
+
+    @Override
+    public CompletableFuture<Loss> lost() {
+        CompletableFuture<Loss> lost = new CompletableFuture<>();
+        subscribe(own -> {
+            CompletableFuture<?> unused = own.lost().thenAccept(lost::complete);
+        });
+        return lost;
+    }
+
+    @Override
+    public void onDanger(Duration before, Runnable act) {
+        Hold own = toOrdinary();
+        if (own != null) {
+            own.onDanger(before, act);
+        }
+    }
+
+    @Override
+    public void onContended(Runnable act) {
+        Objects.requireNonNull(act, "act");
+        subscribe(own -> own.onContended(act));
+    }
+
+    @Override
+    public void attach(String text, Duration keepFor) {
+        requireOrdinary().attach(text, keepFor);
+    }
+
+    @Override
+    public Optional<LockInfo.AttachedValue> attached() {
+        return Optional.empty(); // a lock with a value is not kept
+    }
+
+    @Override
+    public Hold upgrade(AcquireOptions options) throws InterruptedException {
+        return requireOrdinary().upgrade(options);
+    }
+
+    @Override
+    public Optional<Hold> tryUpgrade() {
+        return requireOrdinary().tryUpgrade();
+    }
+
+    @Override
+    public Hold downgrade(LockMode mode) {
+        return requireOrdinary().downgrade(mode);
+    }
+
+    @Override
+    public Release release() {
+        lock.release(this);
+        Hold own = ordinary;
+        return own == null ? Release.RELEASED : own.release();
+    }
+
+    @Override
+    public CompletableFuture<Release> releaseAsync() {
+        lock.release(this);
+        Hold own = ordinary;
+        return own == null ? grant.later(() -> Release.RELEASED) : own.releaseAsync();
+    }
+
+    @Override
+    public void close() {
+        lock.release(this);
+        Hold own = ordinary;
+        if (own != null) {
+            own.close();
+        }
+    }
+
+    @Override
+    public String toString() {
+        Hold own = ordinary;
+        return own != null
+                ? own.toString()
+                : "Hold[name=" + name().value() + " mode=" + mode() + " token=" + token + " state="
+                        + (released ? "RELEASED" : "HELD") + "]";
+    }
+}

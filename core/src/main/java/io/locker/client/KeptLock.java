@@ -1,0 +1,291 @@
+package io.locker.client;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
+import io.locker.protocol.KeptGrant;
+import io.locker.protocol.KeptGrant.Phase;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one {@link KeptGrant} on real threads. The grant is a {@link ClientHold} that the program does not see, and each
+ * acquire borrows it as a {@link KeptHold}.
+ *
+ * <p>Whatever is out of the ordinary ends the period: a waiter, a loss, a long hold, an attached value. An unused grant
+ * is then released, and one in use becomes the ordinary hold of its borrower.
+ *
+ * <p>Drivers call {@link #end} under their guards, so nothing here calls a driver under its own.
+ */
+final class KeptLock {
+
+    /** How many nanoseconds a thread waits for its turn here before it joins the ordinary queue. */
+    static final long PATIENCE = 25_000_000L;
+
+    /**
+     * For how many nanoseconds running threads may overtake the next one that sleeps. Waking a thread takes as long as
+     * some hundred holds.
+     */
+    private static final long SLICE = 200_000L;
+
+    private final LockClient client;
+    private final TimeSource time;
+    private final AcquireTarget first;
+    private final KeptGrant period;
+    private final Semaphore turn = new Semaphore(1, true);
+    private final ReentrantLock guard = new ReentrantLock();
+    private volatile long sliceEnd;
+    private volatile boolean ended;
+    private volatile @Nullable ClientHold grant;
+    private @Nullable KeptHold borrower;
+    private boolean endedInUse;
+
+    KeptLock(LockClient client, AcquireTarget first) {
+        this.client = client;
+        this.first = first;
+        time = client.time();
+        sliceEnd = time.nanos();
+        period = new KeptGrant(time.nanos());
+    }
+
+    /** Sets the timer that ends the period. */
+    KeptLock start() {
+        endWhenDue();
+        return this;
+    }
+
+    private void endWhenDue() {
+        guard.lock();
+        try {
+            if (time.nanos() - period.due() >= 0) {
+                end();
+            } else if (!ended) {
+                time.at(period.due(), this::endWhenDue);
+            }
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** Whether two acquires would make the same claim at the backend. */
+    static boolean canShareGrant(AcquireOptions one, AcquireOptions other) {
+        return one.lease().equals(other.lease()) && one.purpose().equals(other.purpose());
+    }
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    boolean isInUse() {
+        guard.lock();
+        try {
+            return borrower != null
+                    || (endedInUse && Objects.requireNonNull(grant).isHeld());
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** Gets the turn, which one thread has at a time; false if the caller has to ask the backend. */
+    boolean enter(AcquireTarget target, long now) {
+        if (!canShareGrant(target.options(), first.options())) {
+            end();
+            return false;
+        }
+        if ((now - sliceEnd < 0 || !turn.hasQueuedThreads()) && turn.tryAcquire()) {
+            return true;
+        }
+        // A try waits only for new tokens, which takes one request.
+        return (target.waits() || !isInUse()) && awaitTurn(target);
+    }
+
+    private boolean awaitTurn(AcquireTarget target) {
+        long longest = target.options().waitAtMost().map(Duration::toNanos).orElse(PATIENCE);
+        try {
+            if (turn.tryAcquire(target.waits() ? Math.min(PATIENCE, longest) : PATIENCE, TimeUnit.NANOSECONDS)) {
+                sliceEnd = time.nanos() + SLICE;
+                return true;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt(); // the ordinary acquire deals with it
+        }
+        end();
+        return false;
+    }
+
+    boolean needsFirstGrant() {
+        return grant == null && !ended;
+    }
+
+    /** Asks the backend, for a caller that has the turn; null if the lock is busy. */
+    <X extends Exception> @Nullable Hold acquireFirstGrant(AcquireTarget target, KeptLocks.Awaiter<X> awaiter)
+            throws X {
+        Hold borrowed = null;
+        try {
+            ClientHold granted = awaiter.await(
+                    new AcquireAttempt(client, target).keptBy(this).start());
+            if (granted == null) {
+                return null;
+            }
+            borrowed = keepAndLend(granted);
+            return borrowed != null ? borrowed : LeakDetectingHold.of(granted);
+        } finally {
+            if (borrowed == null) {
+                end();
+            }
+        }
+    }
+
+    /** If this returns null, the grant stays the caller's. */
+    private @Nullable KeptHold keepAndLend(ClientHold granted) {
+        guard.lock();
+        try {
+            KeptHold borrowed = keep(granted) ? lend(false) : null;
+            if (borrowed == null) {
+                grant = granted;
+                endedInUse = true;
+                period.end();
+            }
+            return borrowed;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    private boolean keep(ClientHold granted) {
+        guard.lock();
+        try {
+            boolean kept = granted.attached().isEmpty()
+                    && period.granted(granted.token().value());
+            if (kept) {
+                grant = granted;
+            }
+            return kept;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** Begins a hold for a caller that has the turn; null if the period is over. */
+    @Nullable
+    Hold take(AcquireTarget target, long askedAt) {
+        boolean observed = client.reporter().accepts();
+        KeptHold borrowed = lend(observed);
+        if (borrowed == null) {
+            end();
+        } else if (observed) {
+            client.reporter().followKept(target, borrowed.grant(), askedAt);
+        }
+        return borrowed;
+    }
+
+    private @Nullable KeptHold lend(boolean observed) {
+        guard.lock();
+        try {
+            ClientHold lent = grant;
+            if (lent == null || client.isClosed()) {
+                return null;
+            }
+            long now = time.nanos();
+            long token = period.take(now, lent.handle().session().deadline());
+            if (token == 0) {
+                return null;
+            }
+            if (observed) {
+                lent.handle().recordHoldEnd();
+            }
+            borrower = new KeptHold(this, lent, token, now);
+            return borrower;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** Takes the grant back from a hold, unless that has been released or has become an ordinary one. */
+    void release(KeptHold hold) {
+        ClientHold lent = hold.grant();
+        boolean needsTokens;
+        guard.lock();
+        try {
+            if (borrower != hold) {
+                return;
+            }
+            if (!lent.isHeld()) {
+                end();
+                return;
+            }
+            borrower = null;
+            hold.markReleased();
+            lent.handle().holdEnded(lent, null);
+            period.release();
+            needsTokens = period.phase() == Phase.WANTED;
+        } finally {
+            guard.unlock();
+        }
+        if (needsTokens) {
+            client.threads().request(() -> replaceGrant(lent));
+        } else {
+            turn.release();
+        }
+    }
+
+    /** Releases a grant without tokens and tries for the next, in one request. Whoever waits gets the lock instead. */
+    private void replaceGrant(ClientHold spent) {
+        spent.endBy(unsent -> {});
+        AcquireAttempt attempt = AcquireAttempt.unobserved(client, first.once()).keptBy(this);
+        attempt.whenDone(Runnable::run, (granted, failure) -> {
+            ClientHold next = failure == null ? granted.orElse(null) : null;
+            if (next != null && keep(next)) {
+                turn.release();
+                return;
+            }
+            end();
+            spent.handle().driver().driveLater();
+            if (next != null) {
+                client.threads().request(next::close);
+            }
+        });
+        attempt.start();
+    }
+
+    /** Does something under the guard if a hold still borrows the grant, and says whether it does. */
+    boolean ifBorrowedBy(KeptHold hold, Runnable act) {
+        guard.lock();
+        try {
+            boolean borrows = borrower == hold;
+            if (borrows) {
+                act.run();
+            }
+            return borrows;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** Ends the period. Does not block. */
+    void end() {
+        guard.lock();
+        try {
+            if (ended) {
+                return;
+            }
+            ended = true;
+            if (period.end() == Phase.UNUSED) {
+                client.threads().request(Objects.requireNonNull(grant)::close);
+            }
+            KeptHold last = borrower;
+            if (last != null) {
+                borrower = null;
+                endedInUse = true;
+                last.becomeOrdinary();
+            }
+            turn.release(Integer.MAX_VALUE / 2); // all who wait here find that it is over
+        } finally {
+            guard.unlock();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package io.locker.client;
+
+import io.locker.protocol.KeptGrant;
+import io.locker.api.DeadlockException;
+import io.locker.api.LockException;
+import io.locker.api.LockInfo;
+import io.locker.api.LockName;
+import io.locker.statemachine.ClaimOrigin;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a try does when a kept grant may be all that is in its way: it inspects the lock, and queues for a moment if
+ * that is so. Queuing makes the keeper give the grant back.
+ */
+final class KeptLockRecall {
+
+    private final LockClient client;
+    private final AcquireTarget target;
+    private final AcquireAttempt attempt;
+
+    private enum Obstacle {
+        NONE,
+        KEPT_GRANT,
+        HOLD_OR_WAITER
+    }
+
+    KeptLockRecall(LockClient client, AcquireTarget target, AcquireAttempt attempt) {
+        this.client = client;
+        this.target = target;
+        this.attempt = attempt;
+    }
+
+    /** Blocks for the inspection, and tells the attempt the outcome later. */
+    void run() {
+        switch (obstacle()) {
+            case NONE -> follow(target.once()); // the keeper may have given it back just now
+            case KEPT_GRANT -> follow(target.queuingFor(Duration.ofMillis(ClaimOrigin.RECALL_MILLIS)));
+            case HOLD_OR_WAITER -> attempt.busy();
+        }
+    }
+
+    private void follow(AcquireTarget again) {
+        AcquireAttempt recall = attempt.delegate(again);
+        recall.whenDone(Runnable::run, (hold, failure) -> {
+            if (failure == null) {
+                hold.ifPresentOrElse(attempt::complete, attempt::busy);
+            } else if (failure instanceof DeadlockException) {
+                attempt.busy();
+            } else {
+                attempt.fail(LockFailureTranslator.of(target.name(), failure));
+            }
+        });
+        recall.start();
+    }
+
+    private Obstacle obstacle() {
+        List<LockName> names = new ArrayList<>(target.together());
+        names.add(target.name());
+        Obstacle found = Obstacle.NONE;
+        for (LockName name : names) {
+            Obstacle here = obstacle(name);
+            if (here == Obstacle.HOLD_OR_WAITER) {
+                return here;
+            }
+            found = here == Obstacle.NONE ? found : here;
+        }
+        return found;
+    }
+
+    private Obstacle obstacle(LockName name) {
+        if (client.keptLocks().isInUse(name)) {
+            return Obstacle.HOLD_OR_WAITER;
+        }
+        LockInfo lock;
+        try {
+            lock = client.inspect(name);
+        } catch (LockException | IllegalStateException unknown) {
+            return Obstacle.HOLD_OR_WAITER; // the backend's last word stands
+        }
+        List<LockInfo.Holder> holders = lock.holders().stream().filter(holder -> conflicts(holder.share())).toList();
+        if (lock.waiters().stream().anyMatch(waiter -> conflicts(waiter.share()))
+                || !holders.stream().allMatch(KeptLockRecall::mayBeUnused)) {
+            return Obstacle.HOLD_OR_WAITER;
+        }
+        return holders.isEmpty() ? Obstacle.NONE : Obstacle.KEPT_GRANT;
+    }
+
+    private boolean conflicts(LockInfo.Share other) {
+        return other.mode().conflictsWith(target.demand().mode());
+    }
+
+    /** A grant that has outlasted every period of keeping belongs to a long hold, or to a dead client. */
+    static boolean mayBeUnused(LockInfo.Holder holder) {
+        return holder.isKept() && holder.heldFor().orElse(Duration.ZERO).toNanos() < 2 * KeptGrant.LONGEST;
+    }
+}

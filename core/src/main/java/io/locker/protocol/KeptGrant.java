@@ -1,0 +1,85 @@
+package io.locker.protocol;
+
+import io.locker.api.FencingToken;
+
+/**
+ * One period in which a client keeps a lock between its holds: which token the next hold gets, and when the period
+ * ends. To the backend, a kept grant is an ordinary hold.
+ *
+ * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
+ */
+public final class KeptGrant {
+
+    /** The period ends when no hold has begun for so long. */
+    public static final long IDLE = 100_000_000L;
+
+    /** The longest period. It bounds the delay of a waiter whose wake-up was lost. */
+    public static final long LONGEST = 1_000_000_000L;
+
+    /** How far the period has come. */
+    public enum Phase {
+        /** It needs a grant: the first one, or one with new tokens. */
+        WANTED,
+        /** The next hold can begin. */
+        UNUSED,
+        /** A hold uses the grant. */
+        IN_USE,
+        /** No further hold begins. */
+        ENDED
+    }
+
+    private final long endsAt;
+    private Phase phase = Phase.WANTED;
+    private long nextToken;
+    private long takenAt;
+
+    /** Begins a period that has no grant yet. */
+    public KeptGrant(long now) {
+        endsAt = now + LONGEST;
+        takenAt = now;
+    }
+
+    /** How far the period has come. */
+    public Phase phase() {
+        return phase;
+    }
+
+    /** Takes the token of a new grant; false if the period has ended meanwhile. */
+    public boolean granted(long token) {
+        if (phase != Phase.WANTED) {
+            return false;
+        }
+        phase = Phase.UNUSED;
+        nextToken = token;
+        return true;
+    }
+
+    /** Begins a hold and returns its token; 0 if none can begin, as past the deadline of the session. */
+    public long take(long now, long deadline) {
+        if (phase != Phase.UNUSED || now - due() >= 0 || now - deadline >= 0) {
+            return 0;
+        }
+        phase = Phase.IN_USE;
+        takenAt = now;
+        return nextToken++;
+    }
+
+    /** Ends the hold. The last token of a revision leaves the period {@link Phase#WANTED}. */
+    public void release() {
+        if (phase == Phase.IN_USE) {
+            phase = nextToken % FencingToken.STEP == 0 ? Phase.WANTED : Phase.UNUSED;
+        }
+    }
+
+    /** Ends the period and returns its last phase. An unused grant must be released; one in use stays with its hold. */
+    public Phase end() {
+        Phase last = phase;
+        phase = Phase.ENDED;
+        return last;
+    }
+
+    /** When to end the period, unless a hold begins before. */
+    public long due() {
+        return takenAt + IDLE - endsAt < 0 ? takenAt + IDLE : endsAt;
+    }
+}
