@@ -6,6 +6,7 @@ import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.SystemDescription;
 import io.locker.benchmarks.lab.Trial;
 import io.locker.benchmarks.merged.MergeTrial;
+import io.locker.benchmarks.peers.KeptLockTrial;
 import io.locker.benchmarks.peers.LibrariesTrial;
 import io.locker.benchmarks.server.ServerComparisonTrial;
 import java.io.PrintStream;
@@ -36,6 +37,7 @@ public final class Benchmarks {
         kinds.put("handover", new Kind("file: one lock, several processes and threads", HandOverTrial::new));
         kinds.put("crash", new Kind("file: from the kill of a holder to the next holder", CrashTrial::new));
         kinds.put("peers", new Kind("redis: and postgresql:, beside other libraries' locks", LibrariesTrial::new));
+        kinds.put("kept", new Kind("kept locks on each backend, beside other libraries", KeptLockTrial::new));
         kinds.put("merge", new Kind("one row and many callers: a lock for each, beside merging", MergeTrial::new));
         kinds.put("stream", new Kind("rabbitmq: against a message through a bare stream", LogTrial::ofStream));
         kinds.put("topic", new Kind("kafka: against a record through a bare topic", LogTrial::ofTopic));

@@ -3,11 +3,20 @@ package io.locker.benchmarks;
 import io.locker.Locker;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
+import io.locker.api.LockMode;
+import io.locker.api.LockName;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.ScratchDirectory;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.Trial;
+import io.locker.client.LockClient;
+import io.locker.memory.MemoryBackendProvider;
+import io.locker.memory.VirtualTime;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
+import io.locker.spi.StoreBackend;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 /** How much heap a client needs for each lock that it holds or awaits. The store is on disk, not in this heap. */
 final class HeapUsageTrial implements Trial {
     private static final int COLLECTIONS = 4;
+    private static final int MOST_KEPT = 1_000;
 
     private final Settings settings;
     private final int count;
@@ -50,11 +60,31 @@ final class HeapUsageTrial implements Trial {
             settle(waiter);
             tell(report, "a claim that waits, all for one lock", used() - awaited);
             check(holds, each, one);
+            kept(report);
             report.table(List.of("what", "bytes of heap"), rows);
             one.forEach(claim -> claim.cancel(false));
             each.forEach(claim -> claim.cancel(false));
             settle(waiter);
             holds.forEach(Hold::close);
+        }
+    }
+
+    /** On a clock that stands still, so that the locks stay kept while the heap is measured. */
+    private void kept(Report report) throws InterruptedException {
+        VirtualTime time = new VirtualTime();
+        Duration any = Duration.ofSeconds(10);
+        StoreBackend store = (StoreBackend)
+                new MemoryBackendProvider().open(new OpenRequest(BackendUri.parse("memory:"), any, time));
+        int locks = Math.min(count, MOST_KEPT);
+        try (LockClient keeper = new LockClient(store, new LockClient.Settings(any, any, "keeper", time, true))) {
+            long empty = used();
+            for (int i = 0; i < locks; i++) {
+                DistributedLock lock = keeper.lock(new LockName("kept/" + i), LockMode.EXCLUSIVE);
+                while (lock.inspect().isFree()) {
+                    lock.acquire().close();
+                }
+            }
+            tell(report, "a lock kept, with its record in memory:", (used() - empty) * count / locks);
         }
     }
 

@@ -2,6 +2,7 @@ package io.locker.benchmarks;
 
 import io.locker.Locker;
 import io.locker.api.Hold;
+import io.locker.benchmarks.lab.Lockers;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;
 import io.locker.benchmarks.lab.Settings;
@@ -74,8 +75,8 @@ final class LogTrial implements Trial {
     public void run(Report report) throws Exception {
         try (TestServer server = TestServers.own(place.kind);
                 LogBaseline bare = place.bare.at(server.url());
-                Locker one = Locker.open(server.url() + place.suffix);
-                Locker other = Locker.open(server.url() + place.suffix)) {
+                Locker one = Lockers.withoutKeptLocks(server.url() + place.suffix);
+                Locker other = Lockers.withoutKeptLocks(server.url() + place.suffix)) {
             report.note("Broker: " + TestServers.table());
             report.note(rounds + " rounds of " + cycles + " cycles each, after " + warmup + " rounds of warm-up.");
             for (int round = -warmup; round < rounds; round++) {

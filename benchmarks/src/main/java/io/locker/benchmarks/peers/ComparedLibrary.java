@@ -36,8 +36,13 @@ enum ComparedLibrary {
 
     /** Opens a client; without a lease it has the one that the library has unless told otherwise. */
     ComparedLocks open(String address, Optional<Duration> lease) throws Exception {
+        return open(address, lease, false);
+    }
+
+    /** The same, and says whether Locker may keep locks. */
+    ComparedLocks open(String address, Optional<Duration> lease, boolean keepsLocks) throws Exception {
         return switch (this) {
-            case LOCKER_REDIS, LOCKER_POSTGRESQL -> LockerStoreLocks.open(address, lease);
+            case LOCKER_REDIS, LOCKER_POSTGRESQL -> LockerStoreLocks.open(address, lease, keepsLocks);
             case REDISSON_RLOCK -> RedissonLocks.plain(address, lease);
             case REDISSON_FAIR -> RedissonLocks.fair(address, lease);
             case REDISSON_FENCED -> RedissonLocks.fenced(address, lease);

@@ -77,7 +77,9 @@ final class LibraryLoadProcess {
         HolderOverlapDetector exclusion = HolderOverlapDetector.at(directory.resolve("shared"), job.shape.locks());
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         List<TimedHold> all = new ArrayList<>();
-        try (ComparedLocks peer = job.kind.open(job.address, Optional.of(Duration.parse(args[5])))) {
+        // One process alone would keep its locks, and this benchmark would no longer measure the store.
+        boolean keepsLocks = job.shape.processes() > 1;
+        try (ComparedLocks peer = job.kind.open(job.address, Optional.of(Duration.parse(args[5])), keepsLocks)) {
             List<Contestant> contestants = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
                 int lock = i % job.shape.locks();

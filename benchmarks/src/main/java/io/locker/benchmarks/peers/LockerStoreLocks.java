@@ -10,8 +10,8 @@ import java.util.Optional;
 /** Locker, on whichever store the address names. */
 record LockerStoreLocks(Locker locker) implements ComparedLocks {
 
-    static LockerStoreLocks open(String address, Optional<Duration> lease) {
-        LockerOptions options = LockerOptions.defaults();
+    static LockerStoreLocks open(String address, Optional<Duration> lease, boolean keepsLocks) {
+        LockerOptions options = LockerOptions.defaults().withKeptLocks(keepsLocks);
         return new LockerStoreLocks(
                 Locker.open(address, lease.map(options::withLease).orElse(options)));
     }

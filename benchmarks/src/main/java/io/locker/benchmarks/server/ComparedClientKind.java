@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** One of those that are compared: a way to take locks of a service. */
-enum ComparedClientKind {
+public enum ComparedClientKind {
     /** Locker's public API. */
     LOCKER_API(ComparedService.LOCKER, true),
     /** The same by futures, without a thread for each lock. */
@@ -34,7 +34,7 @@ enum ComparedClientKind {
         this.queues = queues;
     }
 
-    ComparedService service() {
+    public ComparedService service() {
         return service;
     }
 
@@ -43,7 +43,7 @@ enum ComparedClientKind {
         return queues;
     }
 
-    ComparedLockClient open(String address) throws Exception {
+    public ComparedLockClient open(String address) throws Exception {
         return switch (this) {
             case LOCKER_API, LOCKER_ON_ETCD, LOCKER_ON_ZOOKEEPER -> LockerLocks.open(service.title() + "://" + address);
             case LOCKER_FUTURES -> LockerFutures.open(address);
@@ -56,7 +56,7 @@ enum ComparedClientKind {
     }
 
     /** Returns the name, such as {@code etcd-key}. */
-    String title() {
+    public String title() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -3,7 +3,7 @@ package io.locker.benchmarks.server;
 import io.locker.benchmarks.lab.CriticalSection;
 
 /** A client of a service, which takes locks there. */
-interface ComparedLockClient extends AutoCloseable {
+public interface ComparedLockClient extends AutoCloseable {
 
     /**
      * Returns a lock for one thread, whose calls return when the service has answered.

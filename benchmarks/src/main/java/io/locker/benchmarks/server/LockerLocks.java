@@ -3,6 +3,7 @@ package io.locker.benchmarks.server;
 import io.locker.Locker;
 import io.locker.benchmarks.lab.CriticalSection;
 import io.locker.benchmarks.lab.LockerCriticalSection;
+import io.locker.benchmarks.lab.Lockers;
 
 /**
  * Locker as people use it.
@@ -11,7 +12,7 @@ import io.locker.benchmarks.lab.LockerCriticalSection;
  */
 record LockerLocks(Locker locker) implements ComparedLockClient {
     static LockerLocks open(String address) {
-        return new LockerLocks(Locker.open(address));
+        return new LockerLocks(Lockers.withoutKeptLocks(address));
     }
 
     @Override
