@@ -2,6 +2,7 @@ package io.locker;
 
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
+import io.locker.spi.NearestName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -26,6 +27,9 @@ final class BackendProviderLookup {
             "io.locker.nis.NisBackendProvider",
             "io.locker.remote.RemoteBackendProvider");
 
+    private static final String DEPENDENCY_HINT =
+            " hint=add the backend's dependency; if it is packed into one jar with others, merge their META-INF/services";
+
     private BackendProviderLookup() {}
 
     static BackendProvider forScheme(BackendUri uri) {
@@ -42,9 +46,9 @@ final class BackendProviderLookup {
             }
             known.addAll(provider.schemes());
         }
+        String nearest = NearestName.hint(uri.scheme(), known);
         throw new IllegalArgumentException("No backend on the class path knows this scheme. scheme=" + uri.scheme()
-                + " known=" + known + " hint=add the backend's dependency;"
-                + " if it is packed into one jar with others, merge their META-INF/services");
+                + " known=" + known + (nearest.isEmpty() ? DEPENDENCY_HINT : nearest));
     }
 
     private static List<BackendProvider> ownProviders() {

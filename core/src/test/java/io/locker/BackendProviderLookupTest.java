@@ -57,4 +57,10 @@ final class BackendProviderLookupTest {
                 .hasMessageStartingWith("A library of the backend is missing, or has a version")
                 .hasMessageEndingWith("scheme=old missing=Client.connect()");
     }
+
+    @Test
+    void aMistypedSchemeGetsTheNearestAndAnyOtherTheAdviceToAddADependency() {
+        assertThatThrownBy(() -> Locker.open("memroy:")).hasMessageEndingWith("] nearest=memory");
+        assertThatThrownBy(() -> Locker.open("absent:")).hasMessageContaining("] hint=add the backend's dependency");
+    }
 }

@@ -12,10 +12,14 @@ public final class NearestName {
     /** Two edits would turn any name up to this length into nearly any other. */
     private static final int SHORT_NAME = 4;
 
+    /** What other tools append to the name of a file option, as in cacert and key-file. */
+    private static final String FILE_SUFFIX = "(?<=.)(certs?)?(file|path)?$";
+
     private NearestName() {}
 
     /**
-     * Makes the field of an error message that suggests a name. Case, dashes and underscores do not count as typos.
+     * Makes the field of an error message that suggests a name. Case, dashes and underscores do not count as typos. An
+     * added {@code cert}, {@code file} or {@code path} counts as one.
      *
      * @param typed the name that is not known
      * @param known the names that exist
@@ -24,10 +28,14 @@ public final class NearestName {
     public static String hint(String typed, Collection<String> known) {
         String word = normalize(Objects.requireNonNull(typed, "typed"));
         int fewest = (word.length() <= SHORT_NAME ? 1 : MAX_EDITS) + 1;
+        String stem = word.replaceFirst(FILE_SUFFIX, "");
         String hint = "";
         for (String name : new TreeSet<>(Objects.requireNonNull(known, "known"))) {
             String candidate = normalize(name);
             int edits = Math.abs(word.length() - candidate.length()) < fewest ? distance(word, candidate) : fewest;
+            if (candidate.equals(stem)) {
+                edits = Math.min(edits, 1);
+            }
             if (edits < fewest && edits < word.length()) {
                 fewest = edits;
                 hint = " nearest=" + name;

@@ -21,4 +21,11 @@ final class NearestNameTest {
     void anotherWordGetsNoSuggestion(String typed) {
         assertThat(NearestName.hint(typed, KNOWN)).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"cacert,ca", "ca-cert-file,ca", "certFile,cert", "key_path,key", "certs,cert", "token-file,tokenFile"})
+    void theSpellingOfAnotherToolNamesTheSameFile(String typed, String meant) {
+        assertThat(NearestName.hint(typed, List.of("ca", "cert", "key", "token", "tokenFile")))
+                .isEqualTo(" nearest=" + meant);
+    }
 }
