@@ -1,6 +1,7 @@
 package io.locker.etcd;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -20,6 +21,8 @@ final class EtcdException extends Exception {
         NOT_ACCEPTED,
         /** Nothing was changed; a new login may do. */
         UNAUTHENTICATED,
+        /** Nothing was changed, because etcd refuses the user. */
+        DENIED,
         /** Nothing was changed, because the lease has ended. */
         LEASE_NOT_FOUND,
         /** Nothing was changed, and somebody has to do something about it. */
@@ -48,13 +51,13 @@ final class EtcdException extends Exception {
                     "This etcd asks for a login; write etcd://user:password@host."),
             new Meaning(
                     "authentication failed",
-                    Kind.REFUSED,
+                    Kind.DENIED,
                     "This etcd does not know the user, or the password is wrong."),
             new Meaning(
-                    "permission denied", Kind.REFUSED, "The user of etcd needs a role with readwrite on the prefix."),
+                    "permission denied", Kind.DENIED, "The user of etcd needs a role with readwrite on the prefix."),
             new Meaning(
                     "CommonName of client",
-                    Kind.REFUSED,
+                    Kind.DENIED,
                     "With authentication, etcd takes only client certificates without a common name over HTTP."),
             new Meaning("HTTP request to an HTTPS server", Kind.REFUSED, "This etcd asks for TLS; write etcds://."),
             new Meaning(
@@ -131,9 +134,10 @@ final class EtcdException extends Exception {
 
     BackendUnavailableException asUnavailable(EtcdAddress address) {
         String message = sentence + " address=" + address + " detail=" + detail;
-        return kind == Kind.REFUSED
-                        || kind == Kind.NO_SPACE
-                        || (kind == Kind.UNAUTHENTICATED && address.login() == null)
+        if (kind == Kind.DENIED || (kind == Kind.UNAUTHENTICATED && address.login() == null)) {
+            return BackendUnavailableException.lasting(message, new NotPermittedException(message, this));
+        }
+        return kind == Kind.REFUSED || kind == Kind.NO_SPACE
                 ? BackendUnavailableException.lasting(message, this)
                 : new BackendUnavailableException(message, this);
     }

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -54,9 +55,17 @@ record EtcdTls(
             context.init(cert == null || key == null ? null : identity(cert, key), ca == null ? null : trust(ca), null);
             return context;
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw BackendUnavailableException.lasting(
-                    "A file for TLS cannot be read. ca=" + ca + " cert=" + cert + " key=" + key + " detail=" + e, e);
+            throw BackendUnavailableException.lasting("A file for TLS cannot be read." + describe(e), e);
         }
+    }
+
+    /** Names the file that is missing, or else all that the address has. */
+    private String describe(Exception failure) {
+        if (failure instanceof NoSuchFileException missing) {
+            return " file=" + missing.getFile() + " detail=no such file";
+        }
+        return (ca == null ? "" : " ca=" + ca) + (cert == null ? "" : " cert=" + cert + " key=" + key) + " detail="
+                + failure;
     }
 
     private static TrustManager[] trust(Path file) throws IOException, GeneralSecurityException {

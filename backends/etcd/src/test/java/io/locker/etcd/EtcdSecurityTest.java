@@ -13,6 +13,7 @@ import io.locker.testkit.server.EtcdLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -46,9 +47,9 @@ final class EtcdSecurityTest {
 
             EtcdTestStore.takeTurns(address);
 
-            EtcdTestStore.assertRefusedForGood(server.url(), "asks for a login");
-            EtcdTestStore.assertRefusedForGood(address.replace("%40", ""), "the password is wrong");
-            EtcdTestStore.assertRefusedForGood(address + "/elsewhere", "needs a role");
+            EtcdTestStore.assertNotPermitted(server.url(), "asks for a login");
+            EtcdTestStore.assertNotPermitted(address.replace("%40", ""), "the password is wrong");
+            EtcdTestStore.assertNotPermitted(address + "/elsewhere", "needs a role");
         }
     }
 
@@ -91,5 +92,15 @@ final class EtcdSecurityTest {
             assertThatThrownBy(() -> EtcdTestStore.open(server.url() + "?" + ca, Duration.ofSeconds(1)))
                     .isInstanceOf(BackendUnavailableException.class);
         }
+    }
+
+    @Test
+    void aFileThatCannotBeReadIsNamedAlone(@TempDir Path folder) throws Exception {
+        Path ca = folder.resolve("ca.pem");
+        EtcdTls tls = new EtcdTls(ca, null, null);
+
+        assertThatThrownBy(tls::context).hasMessageEndingWith("read. file=" + ca + " detail=no such file");
+        Files.writeString(ca, "no certificate");
+        assertThatThrownBy(tls::context).hasMessageContaining("read. ca=" + ca + " detail=");
     }
 }

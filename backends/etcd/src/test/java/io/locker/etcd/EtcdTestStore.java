@@ -8,6 +8,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
+import io.locker.api.NotPermittedException;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Future;
+import org.assertj.core.api.AbstractThrowableAssert;
 import org.jspecify.annotations.Nullable;
 
 /** A path of its own on a server: what one test has of it. */
@@ -74,8 +76,17 @@ final class EtcdTestStore implements StoreSubject {
         }
     }
 
+    static void assertNotPermitted(String address, String sentence) {
+        assertLastingFailure(address, sentence).hasCauseInstanceOf(NotPermittedException.class);
+    }
+
     static void assertRefusedForGood(String address, String sentence) {
-        assertThatThrownBy(() -> open(address, Await.SOON))
+        assertLastingFailure(address, sentence).matches(e -> !(e.getCause() instanceof NotPermittedException));
+    }
+
+    private static AbstractThrowableAssert<?, ? extends Throwable> assertLastingFailure(
+            String address, String sentence) {
+        return assertThatThrownBy(() -> open(address, Await.SOON))
                 .hasMessageContaining(sentence)
                 .hasMessageNotContaining("secret")
                 .isInstanceOfSatisfying(

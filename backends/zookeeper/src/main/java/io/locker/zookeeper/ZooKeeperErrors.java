@@ -1,6 +1,7 @@
 package io.locker.zookeeper;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.NotPermittedException;
 import org.apache.zookeeper.KeeperException.Code;
 
 /** Turns ZooKeeper's error codes into sentences that tell what is known and what to do. */
@@ -20,6 +21,13 @@ final class ZooKeeperErrors {
         return code == Code.NONODE || code == Code.NODEEXISTS || code == Code.BADVERSION || code == Code.NOTEMPTY;
     }
 
+    private static boolean isDenied(Code code) {
+        return switch (code) {
+            case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH, INVALIDACL -> true;
+            default -> false;
+        };
+    }
+
     /** The exception for a request that changed nothing. */
     static BackendUnavailableException refused(Code code, ZooKeeperAddress address) {
         String fields = " address=" + address + " code=" + code;
@@ -35,7 +43,9 @@ final class ZooKeeperErrors {
             default -> null;
         };
         if (lasting != null) {
-            return BackendUnavailableException.lasting(lasting + fields, null);
+            String message = lasting + fields;
+            return BackendUnavailableException.lasting(
+                    message, isDenied(code) ? new NotPermittedException(message, null) : null);
         }
         String passing = isUnanswered(code) ? "ZooKeeper did not answer in time." : "ZooKeeper refused a request.";
         return new BackendUnavailableException(passing + fields, null);

@@ -28,9 +28,9 @@ final class ZooKeeperSecurityTest {
 
         ZooKeeperTestStore.takeTurns(address.replace("://", "://app:secret@"));
 
-        ZooKeeperTestStore.assertRefusedForGood(address.replace("://", "://app:not-secret@"), "denies access");
-        ZooKeeperTestStore.assertRefusedForGood(address, "denies access");
-        ZooKeeperTestStore.assertRefusedForGood(address + "-new?acl=creator", "knows no identity");
+        ZooKeeperTestStore.assertNotPermitted(address.replace("://", "://app:not-secret@"), "denies access");
+        ZooKeeperTestStore.assertNotPermitted(address, "denies access");
+        ZooKeeperTestStore.assertNotPermitted(address + "-new?acl=creator", "knows no identity");
     }
 
     @Test
@@ -51,9 +51,9 @@ final class ZooKeeperSecurityTest {
                 TestServers.own(new ZooKeeperLaunchConfig(settings, 1, List.of("-D" + JAAS + "=" + jaas)))) {
             ZooKeeperTestStore.takeTurns(server.url() + "?sasl=Right");
 
-            ZooKeeperTestStore.assertRefusedForGood(server.url(), "denies access");
-            ZooKeeperTestStore.assertRefusedForGood(server.url() + "?sasl=Wrong", "login to ZooKeeper failed");
-            ZooKeeperTestStore.assertRefusedForGood(server.url() + "?sasl=Missing", "login to ZooKeeper failed");
+            ZooKeeperTestStore.assertNotPermitted(server.url(), "denies access");
+            ZooKeeperTestStore.assertNotPermitted(server.url() + "?sasl=Wrong", "login to ZooKeeper failed");
+            ZooKeeperTestStore.assertNotPermitted(server.url() + "?sasl=Missing", "login to ZooKeeper failed");
         } finally {
             System.clearProperty(JAAS);
             System.clearProperty("zookeeper.fips-mode");

@@ -8,6 +8,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
+import io.locker.api.NotPermittedException;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
+import org.assertj.core.api.AbstractThrowableAssert;
 
 /** A path of its own on a server: what one test has of it. */
 final class ZooKeeperTestStore implements StoreSubject {
@@ -79,8 +81,17 @@ final class ZooKeeperTestStore implements StoreSubject {
         }
     }
 
+    static void assertNotPermitted(String address, String sentence) {
+        assertLastingFailure(address, sentence).hasCauseInstanceOf(NotPermittedException.class);
+    }
+
     static void assertRefusedForGood(String address, String sentence) {
-        assertThatThrownBy(() -> open(address, Await.SOON))
+        assertLastingFailure(address, sentence).matches(e -> !(e.getCause() instanceof NotPermittedException));
+    }
+
+    private static AbstractThrowableAssert<?, ? extends Throwable> assertLastingFailure(
+            String address, String sentence) {
+        return assertThatThrownBy(() -> open(address, Await.SOON))
                 .hasMessageContaining(sentence)
                 .hasMessageNotContaining("secret")
                 .isInstanceOfSatisfying(
