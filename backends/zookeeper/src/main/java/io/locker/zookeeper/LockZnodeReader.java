@@ -42,27 +42,39 @@ final class LockZnodeReader {
         return znode;
     }
 
-    /** Reads a lock as it is at or after a commit of this client. */
-    LockZnode readAfter(ZooKeeperTransactions.Commit commit, String path, long deadline) {
+    /** The reads that show a lock. */
+    static List<Op> reads(String path) {
+        return List.of(Op.getData(path), Op.getChildren(path));
+    }
+
+    /**
+     * Reads a lock as it is at or after a commit of this client.
+     *
+     * @param commit with the {@link #reads} of this lock, or with none
+     * @param posted the requests that the commit created
+     */
+    LockZnode readAfter(ZooKeeperTransactions.Commit commit, String path, List<InboxEntry> posted, long deadline) {
+        List<OpResult> found = commit.reads().isEmpty() ? connection.read(reads(path), deadline) : commit.reads();
         while (true) {
-            List<OpResult> found = connection.read(List.of(Op.getData(path), Op.getChildren(path)), deadline);
             if (!(found.get(0) instanceof OpResult.GetDataResult data)
                     || !(found.get(1) instanceof OpResult.GetChildrenResult children)) {
                 return remember(path, LockZnode.absent(commit.millis()));
             }
             List<String> ids = LockZnode.requests(path, children.getChildren());
-            List<InboxEntry> inbox = readInbox(path, ids, deadline);
+            List<InboxEntry> inbox = readInbox(path, ids, posted, deadline);
             if (inbox.size() == ids.size()) {
                 String text = ZnodeLayout.text(data.getData());
                 return remember(path, LockZnode.parse(path, text, data.getStat(), inbox, commit.millis()));
             }
+            found = connection.read(reads(path), deadline);
         }
     }
 
     /** A request never changes, so each is read once. One that a swap took meanwhile is missing from the result. */
-    private List<InboxEntry> readInbox(String path, List<String> ids, long deadline) {
+    private List<InboxEntry> readInbox(String path, List<String> ids, List<InboxEntry> posted, long deadline) {
         Map<String, InboxEntry> known = new HashMap<>();
         lastSeen(path).record().inbox().forEach(entry -> known.put(entry.id(), entry));
+        posted.forEach(entry -> known.put(entry.id(), entry));
         List<String> unknown = ids.stream().filter(id -> !known.containsKey(id)).toList();
         List<OpResult> results = connection.read(
                 unknown.stream().map(id -> Op.getData(path + "/" + id)).toList(), deadline);

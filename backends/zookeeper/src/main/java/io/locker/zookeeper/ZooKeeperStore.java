@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,9 @@ final class ZooKeeperStore {
     }
 
     LockZnode read(LockName name, long deadline) {
-        return reader.readAfter(transactions.barrier(deadline), layout.lock(name), deadline);
+        String path = layout.lock(name);
+        return reader.readAfter(
+                transactions.barrierAndRead(LockZnodeReader.reads(path), deadline), path, List.of(), deadline);
     }
 
     LockRecord post(LockName name, List<String> requests, Set<String> wake, long deadline) {
@@ -50,14 +53,27 @@ final class ZooKeeperStore {
             if (!exists && !requests.isEmpty()) {
                 ops.addAll(creation(path, LockZnode.newMarker(), null));
             }
+            int firstRequest = ops.size();
             requests.forEach(request -> ops.add(layout.create(prefix, request, CreateMode.PERSISTENT_SEQUENTIAL)));
             ops.addAll(wakeUps.operations(name, wake));
-            Optional<Commit> commit = transactions.commit(ops, deadline);
+            Optional<Commit> commit = transactions.commitAndRead(ops, LockZnodeReader.reads(path), deadline);
             if (commit.isPresent()) {
-                return afterWrite(
-                        () -> reader.readAfter(commit.get(), path, deadline).record());
+                List<InboxEntry> posted =
+                        posted(requests, commit.get().results().subList(firstRequest, ops.size()));
+                return afterWrite(() ->
+                        reader.readAfter(commit.get(), path, posted, deadline).record());
             }
         }
+    }
+
+    /** Pairs requests with the names that ZooKeeper gave their znodes. */
+    private static List<InboxEntry> posted(List<String> requests, List<OpResult> creations) {
+        List<InboxEntry> posted = new ArrayList<>();
+        for (int i = 0; i < requests.size(); i++) {
+            String path = ((OpResult.CreateResult) creations.get(i)).getPath();
+            posted.add(new InboxEntry(path.substring(path.lastIndexOf('/') + 1), requests.get(i)));
+        }
+        return posted;
     }
 
     SwapResult compareAndSet(Swap swap, long deadline) {
@@ -129,7 +145,7 @@ final class ZooKeeperStore {
                     Set<InboxEntry> inbox = new LinkedHashSet<>(old.inboxAfter(swap));
                     if (stat.getNumChildren() != inbox.size() + 1) {
                         // A request that is gone again by now was seen by the later swap that took it.
-                        inbox.addAll(reader.readAfter(commit, path, deadline)
+                        inbox.addAll(reader.readAfter(commit, path, List.of(), deadline)
                                 .record()
                                 .inbox());
                     }

@@ -24,6 +24,9 @@ import org.apache.zookeeper.proto.SetDataRequest;
  * multi together.
  *
  * <p>Every multi ends with a write to the clock znode, whose stat tells the zxid and the leader's time.
+ *
+ * <p>A multi cannot both write and read. But ZooKeeper handles the requests of a session in order, so reads that are
+ * sent right behind a transaction see it, and cost no further round trip.
  */
 final class ZooKeeperTransactions {
     /** A server drops the connection at a request above jute.maxbuffer, by default 1 MiB. */
@@ -38,8 +41,13 @@ final class ZooKeeperTransactions {
     private final Queue<Pending> waiting = new ArrayDeque<>();
     private boolean sending;
 
-    /** What each operation of a committed transaction returned, the write to the clock last. */
-    record Commit(List<OpResult> results) {
+    /**
+     * A committed transaction.
+     *
+     * @param results what each operation returned, the write to the clock last
+     * @param reads what the reads behind it returned; empty if they failed for another reason than an absent znode
+     */
+    record Commit(List<OpResult> results, List<OpResult> reads) {
         Stat stat(int operation) {
             return ((OpResult.SetDataResult) results.get(operation)).getStat();
         }
@@ -53,7 +61,8 @@ final class ZooKeeperTransactions {
         }
     }
 
-    private record Pending(ZooKeeper client, List<Op> ops, long bytes, CompletableFuture<Reply> reply) {}
+    private record Pending(
+            ZooKeeper client, List<Op> ops, List<Op> reads, long bytes, CompletableFuture<Reply> reply) {}
 
     ZooKeeperTransactions(ZooKeeperConnection connection, ZnodeLayout layout) {
         this.connection = connection;
@@ -67,32 +76,43 @@ final class ZooKeeperTransactions {
      * @throws OutcomeUnknownException if no answer came
      */
     Optional<Commit> commit(List<Op> ops, long deadline) {
-        Reply reply = connection.send(deadline, submission(ops));
+        return commitAndRead(ops, List.of(), deadline);
+    }
+
+    /** As {@link #commit}, with reads behind the transaction. */
+    Optional<Commit> commitAndRead(List<Op> ops, List<Op> reads, long deadline) {
+        Reply reply = connection.send(deadline, submission(ops, reads));
         if (ZooKeeperErrors.isUnanswered(reply.code())) {
             throw new OutcomeUnknownException(
                     "ZooKeeper did not answer a write, which may have been made. address=" + connection.address()
                             + " code=" + reply.code(),
                     null);
         }
-        return outcome(reply);
+        return outcome(ops, reply);
     }
 
     /** As {@link #commit}, for a transaction that does no harm if it is made twice. */
     Optional<Commit> commitIdempotent(List<Op> ops, long deadline) {
-        return outcome(connection.sendIdempotent(deadline, submission(ops)));
+        return outcome(ops, connection.sendIdempotent(deadline, submission(ops, List.of())));
     }
 
     /**
      * Makes the next read linearizable. ZooKeeper's sync does not: it asks no majority, so a deposed leader answers it.
      */
     Commit barrier(long deadline) {
-        return commitIdempotent(List.of(), deadline)
+        return barrierAndRead(List.of(), deadline);
+    }
+
+    Commit barrierAndRead(List<Op> reads, long deadline) {
+        return outcome(List.of(), connection.sendIdempotent(deadline, submission(List.of(), reads)))
                 .orElseThrow(() -> ZooKeeperErrors.refused(Code.NONODE, connection.address()));
     }
 
-    private Optional<Commit> outcome(Reply reply) {
+    private Optional<Commit> outcome(List<Op> ops, Reply reply) {
         if (reply.code() == Code.OK) {
-            return Optional.of(new Commit(reply.results()));
+            List<OpResult> all = reply.results();
+            int writes = ops.size() + 1;
+            return Optional.of(new Commit(all.subList(0, writes), all.subList(writes, all.size())));
         }
         if (ZooKeeperErrors.isConflict(reply.code()) && !clockIsMissing(reply.results())) {
             return Optional.empty();
@@ -106,7 +126,7 @@ final class ZooKeeperTransactions {
                 && last.getErr() == Code.NONODE.intValue();
     }
 
-    private BiConsumer<ZooKeeper, CompletableFuture<Reply>> submission(List<Op> ops) {
+    private BiConsumer<ZooKeeper, CompletableFuture<Reply>> submission(List<Op> ops, List<Op> reads) {
         long bytes = bytes(ops);
         if (bytes > MAX_BYTES) {
             throw BackendUnavailableException.lasting(
@@ -114,7 +134,7 @@ final class ZooKeeperTransactions {
                             + MAX_BYTES,
                     null);
         }
-        return (client, reply) -> submit(new Pending(client, ops, bytes, reply));
+        return (client, reply) -> submit(new Pending(client, ops, reads, bytes, reply));
     }
 
     /** Estimates the room that operations take in a request. */
@@ -174,25 +194,47 @@ final class ZooKeeperTransactions {
         List<Op> ops = new ArrayList<>();
         batch.forEach(transaction -> ops.addAll(transaction.ops()));
         ops.add(tick);
-        ZooKeeperConnection.multi(batch.get(0).client(), ops, reply -> {
+        ZooKeeper client = batch.get(0).client();
+        List<CompletableFuture<List<OpResult>>> reads = new ArrayList<>();
+        batch.forEach(transaction -> reads.add(new CompletableFuture<>()));
+        ZooKeeperConnection.multi(client, ops, reply -> {
             try {
-                deliver(batch, reply);
+                deliver(batch, reply, reads);
             } finally {
                 afterwards.run();
             }
         });
+        for (int i = 0; i < batch.size(); i++) {
+            sendReads(client, batch.get(i).reads(), reads.get(i));
+        }
     }
 
-    private void deliver(List<Pending> batch, Reply reply) {
+    private static void sendReads(ZooKeeper client, List<Op> reads, CompletableFuture<List<OpResult>> found) {
+        if (reads.isEmpty()) {
+            found.complete(List.of());
+        } else {
+            ZooKeeperConnection.multi(
+                    client,
+                    reads,
+                    reply -> found.complete(
+                            reply.code() == Code.OK || reply.code() == Code.NONODE ? reply.results() : List.of()));
+        }
+    }
+
+    private void deliver(List<Pending> batch, Reply reply, List<CompletableFuture<List<OpResult>>> reads) {
         List<OpResult> all = reply.results();
         int from = 0;
-        for (Pending transaction : batch) {
+        for (int i = 0; i < batch.size(); i++) {
+            Pending transaction = batch.get(i);
             if (reply.code() == Code.OK) {
                 List<OpResult> own = new ArrayList<>(
                         all.subList(from, from + transaction.ops().size()));
                 from += own.size();
                 own.add(all.get(all.size() - 1));
-                transaction.reply().complete(new Reply(Code.OK, own));
+                CompletableFuture<?> unused = reads.get(i).thenAccept(found -> {
+                    own.addAll(found);
+                    transaction.reply().complete(new Reply(Code.OK, own));
+                });
             } else if (batch.size() == 1 || all.isEmpty()) {
                 transaction.reply().complete(reply);
             } else {
