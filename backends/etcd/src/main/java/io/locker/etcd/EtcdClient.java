@@ -3,13 +3,12 @@ package io.locker.etcd;
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.TimeSource;
 import java.net.URI;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /**
  * Calls a cluster: logs in when etcd asks for it, stays with one member, and goes to the next when that fails. A write
@@ -148,11 +147,10 @@ final class EtcdClient implements AutoCloseable {
     }
 
     /** Watches a key at the present member, until the future is done or cancelled. Each message is one line. */
-    CompletableFuture<?> watch(String key, Flow.Subscriber<String> lines) {
+    CompletableFuture<?> watch(String key, Consumer<String> lines) {
         URI endpoint = address.endpoints().get(member.get());
-        return transport.start(
-                EtcdHttpTransport.request(endpoint, "/v3/watch", EtcdRequests.watch(key), token),
-                HttpResponse.BodyHandlers.fromLineSubscriber(lines));
+        return transport.stream(
+                EtcdHttpTransport.request(endpoint, "/v3/watch", EtcdRequests.watch(key), token), lines);
     }
 
     @Override

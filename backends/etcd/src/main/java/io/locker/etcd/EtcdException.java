@@ -5,7 +5,6 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.http.HttpConnectTimeoutException;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
@@ -117,7 +116,7 @@ final class EtcdException extends Exception {
                     failure.toString(),
                     failure);
         }
-        if (failure instanceof ConnectException || failure instanceof HttpConnectTimeoutException) {
+        if (failure instanceof ConnectException) {
             return new EtcdException(
                     Kind.NOT_ACCEPTED, "No member of etcd can be reached.", failure.toString(), failure);
         }

@@ -4,16 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.TimeSource;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpTimeoutException;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,43 +19,28 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Posts to etcd's gateway with Java's HTTP client, which repeats no POST.
+ * Posts to etcd's gateway and repeats no request.
  *
  * <p>Each exchange blocks a thread of this class. So an interrupt of the caller cannot break a write off, and a
- * deadline covers the body of a response too. The client's asynchronous calls would run on the program's common pool.
+ * deadline covers the body of a response too.
  */
 final class EtcdHttpTransport implements AutoCloseable {
+    private static final int MAX_MESSAGE_BYTES = 64 << 20;
+
     private final TimeSource time;
     private final ExecutorService threads = Executors.newCachedThreadPool(task -> daemon(task, "locker-etcd-http"));
-    private final HttpClient client;
-    private final List<Thread> selector;
+    private final HttpConnectionPool connections;
+
+    /** A request as it is sent, with its header. */
+    record Request(URI endpoint, String text) {}
 
     EtcdHttpTransport(@Nullable EtcdTls tls, Duration connectTimeout, TimeSource time) {
         this.time = time;
-        client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(connectTimeout)
-                .executor(Runnable::run)
-                .sslContext(tls == null ? EtcdTls.trustingNobody() : tls.context())
-                .build();
-        selector = findSelector(client);
-    }
-
-    /**
-     * Before Java 21 a client has no close, but it closes its connections and ends when its selector thread is
-     * interrupted. That thread has the number of the client in its name. If it is not found, the garbage collector ends
-     * the client.
-     */
-    private static List<Thread> findSelector(HttpClient client) {
-        String name = client.toString().replaceFirst(".*[(]([0-9]+)[)]", "HttpClient-$1-SelectorManager");
-        Thread[] all = new Thread[2 * Thread.activeCount() + 16];
-        return Arrays.stream(all, 0, Thread.enumerate(all))
-                .filter(thread -> thread.getName().equals(name))
-                .toList();
+        connections = new HttpConnectionPool(tls == null ? null : tls.context(), connectTimeout, time);
     }
 
     static Thread daemon(Runnable task, String name) {
@@ -68,21 +50,26 @@ final class EtcdHttpTransport implements AutoCloseable {
     }
 
     /** Makes a request that a member without a leader refuses at once. The token is empty without a login. */
-    static HttpRequest request(URI endpoint, String path, String json, String token) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.resolve(path))
-                .header("Grpc-Metadata-hasleader", "true")
-                .POST(HttpRequest.BodyPublishers.ofString(json));
-        return (token.isEmpty() ? request : request.header("Authorization", token)).build();
+    static Request request(URI endpoint, String path, String json, String token) {
+        StringBuilder text = new StringBuilder("POST ").append(path).append(" HTTP/1.1");
+        text.append("\r\nHost: ").append(endpoint.getRawAuthority());
+        text.append("\r\nGrpc-Metadata-hasleader: true");
+        text.append("\r\nContent-Length: ").append(json.getBytes(UTF_8).length);
+        if (!token.isEmpty()) {
+            text.append("\r\nAuthorization: ").append(token.replace('\r', ' ').replace('\n', ' '));
+        }
+        return new Request(endpoint, text.append("\r\n\r\n").append(json).toString());
     }
 
-    EtcdResponse post(HttpRequest request, long deadline) throws EtcdException {
-        CompletableFuture<HttpResponse<String>> exchange = start(request, HttpResponse.BodyHandlers.ofString(UTF_8));
+    EtcdResponse post(Request request, long deadline) throws EtcdException {
+        MessageBuffer body = new MessageBuffer();
+        CompletableFuture<Integer> exchange = start(request, body);
         if (!time.await(deadline, exchange)) {
-            exchange.completeExceptionally(new HttpTimeoutException("request timed out"));
+            exchange.completeExceptionally(new SocketTimeoutException("request timed out"));
         }
         try {
-            HttpResponse<String> response = exchange.join();
-            return interpret(response.statusCode(), response.body());
+            int status = exchange.join();
+            return interpret(status, body.take());
         } catch (CompletionException e) {
             throw EtcdException.ofNetwork(Objects.requireNonNullElse(e.getCause(), e));
         }
@@ -98,14 +85,30 @@ final class EtcdHttpTransport implements AutoCloseable {
         throw EtcdException.ofAnswer(status, parsed.map(EtcdResponse::error).orElse(body));
     }
 
-    /** Begins an exchange. Whoever cancels or fails the future closes its connection. */
-    <T> CompletableFuture<HttpResponse<T>> start(HttpRequest request, HttpResponse.BodyHandler<T> body) {
-        CompletableFuture<HttpResponse<T>> exchange = new CompletableFuture<>();
+    /** Passes on each line of the response as it arrives, until the future is done or cancelled. */
+    CompletableFuture<?> stream(Request request, Consumer<String> lines) {
+        MessageBuffer line = new MessageBuffer();
+        return start(request, new OutputStream() {
+            @Override
+            public void write(int next) throws IOException {
+                if (next == '\n') {
+                    lines.accept(line.take());
+                } else {
+                    line.write(next);
+                }
+            }
+        });
+    }
+
+    /** Begins an exchange, whose future has the status. Whoever cancels or fails the future closes the connection. */
+    private CompletableFuture<Integer> start(Request request, OutputStream body) {
+        CompletableFuture<Integer> exchange = new CompletableFuture<>();
         try {
             Future<?> task = threads.submit(() -> {
                 try {
-                    exchange.complete(client.send(request, body));
-                } catch (IOException | InterruptedException | RuntimeException e) {
+                    exchange.complete(connections.exchange(
+                            request.endpoint(), request.text().getBytes(UTF_8), body));
+                } catch (IOException | RuntimeException e) {
                     exchange.completeExceptionally(e);
                 }
             });
@@ -118,21 +121,31 @@ final class EtcdHttpTransport implements AutoCloseable {
 
     @Override
     public void close() {
-        Object mayBeCloseable = client;
         threads.shutdownNow();
-        if (mayBeCloseable instanceof AutoCloseable closeable) {
-            daemon(() -> closeQuietly(closeable), "locker-etcd-close").start();
-        } else {
-            selector.forEach(Thread::interrupt);
-        }
+        connections.close();
     }
 
-    /** Waits for the exchanges that were broken off, without a deadline. */
-    private static void closeQuietly(AutoCloseable closeable) {
-        try {
-            closeable.close();
-        } catch (Exception e) {
-            // It is of no use any more.
+    /** Collects one message of etcd, up to a limit. */
+    private static final class MessageBuffer extends OutputStream {
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+        @Override
+        public void write(int next) throws IOException {
+            write(new byte[] {(byte) next}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] more, int offset, int length) throws IOException {
+            if (length > MAX_MESSAGE_BYTES - bytes.size()) {
+                throw new IOException("The response is too large. limit=" + MAX_MESSAGE_BYTES);
+            }
+            bytes.write(more, offset, length);
+        }
+
+        String take() {
+            String text = bytes.toString(UTF_8);
+            bytes.reset();
+            return text;
         }
     }
 }

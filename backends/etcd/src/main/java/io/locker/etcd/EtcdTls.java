@@ -34,17 +34,6 @@ record EtcdTls(
         @Nullable Path ca, @Nullable Path cert, @Nullable Path key) {
     private static final Pattern PKCS8 = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END");
 
-    /** For a client without TLS, which would else load all certificates that Java trusts. */
-    static SSLContext trustingNobody() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[0], new TrustManager[0], null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw BackendUnavailableException.lasting("This Java has no TLS, which its HTTP client needs.", e);
-        }
-    }
-
     /** Reads the files. */
     SSLContext context() {
         try {

@@ -5,7 +5,6 @@ import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.TimeSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Flow;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
@@ -63,16 +62,14 @@ final class EtcdWatch {
     }
 
     private void connect() {
-        LineSubscriber lines = new LineSubscriber();
         try {
-            stream = client.watch(key, lines);
+            stream = client.watch(
+                    key, line -> execute(() -> EtcdResponse.parse(line).ifPresent(this::receive)));
         } catch (BackendUnavailableException closed) {
             return;
         }
-        CompletableFuture<?> unused = stream.whenComplete((response, failure) -> {
-            lines.cancel();
-            execute(() -> time.at(time.nanos() + RETRY, () -> execute(this::connect)));
-        });
+        CompletableFuture<?> unused = stream.whenComplete((response, failure) ->
+                execute(() -> time.at(time.nanos() + RETRY, () -> execute(this::connect))));
     }
 
     private void receive(EtcdResponse message) {
@@ -99,31 +96,5 @@ final class EtcdWatch {
         } catch (RejectedExecutionException closed) {
             // Nobody listens any more.
         }
-    }
-
-    /** Takes the lines of one stream off the thread of the HTTP client. Its future tells of its end. */
-    private final class LineSubscriber implements Flow.Subscriber<String> {
-        private final CompletableFuture<Flow.Subscription> subscribed = new CompletableFuture<>();
-
-        void cancel() {
-            CompletableFuture<?> unused = subscribed.thenAccept(Flow.Subscription::cancel);
-        }
-
-        @Override
-        public void onSubscribe(Flow.Subscription subscription) {
-            subscription.request(Long.MAX_VALUE);
-            subscribed.complete(subscription);
-        }
-
-        @Override
-        public void onNext(String line) {
-            execute(() -> EtcdResponse.parse(line).ifPresent(EtcdWatch.this::receive));
-        }
-
-        @Override
-        public void onError(Throwable failure) {}
-
-        @Override
-        public void onComplete() {}
     }
 }
