@@ -27,8 +27,8 @@ final class BackendProviderLookup {
             "io.locker.nis.NisBackendProvider",
             "io.locker.remote.RemoteBackendProvider");
 
-    private static final String DEPENDENCY_HINT =
-            " hint=add the backend's dependency; if it is packed into one jar with others, merge their META-INF/services";
+    private static final String DEPENDENCY_HINT = " hint=add the backend's dependency;"
+            + " if it is packed into one jar with others, merge their META-INF/services";
 
     private BackendProviderLookup() {}
 

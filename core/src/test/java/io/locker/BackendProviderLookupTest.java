@@ -59,7 +59,7 @@ final class BackendProviderLookupTest {
     }
 
     @Test
-    void aMistypedSchemeGetsTheNearestAndAnyOtherTheAdviceToAddADependency() {
+    void aMistypedSchemeGetsTheNearestAndAnyOtherAHint() {
         assertThatThrownBy(() -> Locker.open("memroy:")).hasMessageEndingWith("] nearest=memory");
         assertThatThrownBy(() -> Locker.open("absent:")).hasMessageContaining("] hint=add the backend's dependency");
     }
