@@ -2,6 +2,7 @@ package io.locker.cli.support;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.BackendUnavailableException;
 import io.locker.jdbc.file.FileBackendProvider;
 import io.locker.spi.BackendUri;
 import io.locker.spi.TimeSource;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where the locks live, and as whom this process goes there. */
@@ -50,7 +52,15 @@ public final class ConnectionSettings {
             return Locker.open(address, options);
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()));
+        } catch (BackendUnavailableException e) {
+            throw lacksTlsFile(uri) ? new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage())) : e;
         }
+    }
+
+    private static boolean lacksTlsFile(BackendUri uri) {
+        return Stream.of("ca", "cert", "key", "keyStore")
+                .flatMap(parameter -> uri.file(parameter).stream())
+                .anyMatch(file -> !Files.isReadable(file));
     }
 
     private static BackendUri read(String address) {

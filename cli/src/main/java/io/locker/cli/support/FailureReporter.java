@@ -56,15 +56,24 @@ public final class FailureReporter {
         if (failure instanceof CommandException ended) {
             return ended.exitCode();
         }
+        if (isNotPermitted(failure)) {
+            return ExitCode.NOT_PERMITTED;
+        }
         if (failure instanceof BackendUnavailableException || failure instanceof OutcomeUnknownException) {
             return ExitCode.UNAVAILABLE;
-        }
-        if (failure instanceof NotPermittedException) {
-            return ExitCode.NOT_PERMITTED;
         }
         if (failure instanceof LockLostException) {
             return ExitCode.LOCK_LOST;
         }
         return failure instanceof LockException ? ExitCode.BUSY : ExitCode.INTERNAL;
+    }
+
+    /** Some backends report a refused user as the reason why they are unavailable. */
+    private static boolean isNotPermitted(Throwable failure) {
+        Throwable reason = failure;
+        while (reason instanceof BackendUnavailableException) {
+            reason = reason.getCause();
+        }
+        return reason instanceof NotPermittedException;
     }
 }

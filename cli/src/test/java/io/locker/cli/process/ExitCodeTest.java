@@ -74,6 +74,7 @@ final class ExitCodeTest extends CommandTest {
                 ls --at foo:bar | 78 | No backend on the class path knows this scheme. scheme=foo known=[etcd, etcds, \
                 file, kafka, locker, lockers, memory, memory-log, nis, postgres, postgresql, rabbitmq, rabbitmqs, \
                 redis, redis-sentinel, rediss, rediss-sentinel, valkey, valkeys, zookeeper, zookeepers]
+                ls --at etcds://127.0.0.1?ca=none | 78  | A file for TLS cannot be read.
                 run --at file:/?x=1 a -- true     | 78  | The address has a parameter that this backend does not know.
                 run --at file:/dev/null/x a -- true | 69 | The directory of the database cannot be used
                 ls --at file:/dev/null/x          | 69  | The directory of the database cannot be used

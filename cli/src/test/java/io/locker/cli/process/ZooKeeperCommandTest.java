@@ -26,4 +26,14 @@ final class ZooKeeperCommandTest extends ServerBackendCommandTest {
         assertThat(run.exitCode()).isZero();
         assertThat(run.out()).isEqualTo("redis://words\n");
     }
+
+    @Test
+    void aUserWhomZooKeeperRefusesIsNotPermitted() {
+        assertThat(locker("ls", "--at", address.replace("://", "://app:right@")).exitCode())
+                .isZero();
+
+        assertThat(locker("ls", "--at", address.replace("://", "://app:wrong@")).exitCode())
+                .isEqualTo(77);
+        assertThat(run("a", "--", "true").exitCode()).isEqualTo(77);
+    }
 }

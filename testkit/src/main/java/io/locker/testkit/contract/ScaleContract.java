@@ -37,6 +37,9 @@ abstract class ScaleContract extends ContractPart {
     private static final int CLIENTS = 100;
     private static final int MANY_WAITERS = 10_000;
 
+    /** A store lets one claim wait for each so many characters of its largest document. */
+    private static final int CHARACTERS_PER_WAITER = 200;
+
     @Test
     @Timeout(240)
     @DetectsKnownFault("C5")
@@ -100,7 +103,8 @@ abstract class ScaleContract extends ContractPart {
         int threadsBefore = Thread.activeCount();
         AtomicInteger granted = new AtomicInteger();
         List<CompletableFuture<Integer>> turns = new ArrayList<>();
-        for (int i = 0; i < MANY_WAITERS; i++) {
+        int waiters = Math.min(MANY_WAITERS, client.locker().capabilities().maxDocument() / CHARACTERS_PER_WAITER);
+        for (int i = 0; i < waiters; i++) {
             turns.add(lockOf(client).acquireAsync().thenApply(turn -> {
                 turn.close();
                 return granted.incrementAndGet();
@@ -110,7 +114,7 @@ abstract class ScaleContract extends ContractPart {
         assertThat(Thread.activeCount()).isLessThan(threadsBefore + 20);
         hold.release();
 
-        Await.until(LONG, "all had their turn", () -> granted.get() == MANY_WAITERS);
+        Await.until(LONG, "all had their turn", () -> granted.get() == waiters);
         assertThat(turns).allMatch(turn -> turn.isDone() && !turn.isCompletedExceptionally());
     }
 
