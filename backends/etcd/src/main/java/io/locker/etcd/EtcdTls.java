@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -33,17 +34,6 @@ record EtcdTls(
         @Nullable Path ca, @Nullable Path cert, @Nullable Path key) {
     private static final Pattern PKCS8 = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]+)-----END");
 
-    /** For a client without TLS, which would else load all certificates that Java trusts. */
-    static SSLContext trustingNobody() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[0], new TrustManager[0], null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw BackendUnavailableException.lasting("This Java has no TLS, which its HTTP client needs.", e);
-        }
-    }
-
     /** Reads the files. */
     SSLContext context() {
         try {
@@ -54,9 +44,17 @@ record EtcdTls(
             context.init(cert == null || key == null ? null : identity(cert, key), ca == null ? null : trust(ca), null);
             return context;
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw BackendUnavailableException.lasting(
-                    "A file for TLS cannot be read. ca=" + ca + " cert=" + cert + " key=" + key + " detail=" + e, e);
+            throw BackendUnavailableException.lasting("A file for TLS cannot be read." + describe(e), e);
         }
+    }
+
+    /** Names the file that is missing, or else all that the address has. */
+    private String describe(Exception failure) {
+        if (failure instanceof NoSuchFileException missing) {
+            return " file=" + missing.getFile() + " detail=no such file";
+        }
+        return (ca == null ? "" : " ca=" + ca) + (cert == null ? "" : " cert=" + cert + " key=" + key) + " detail="
+                + failure;
     }
 
     private static TrustManager[] trust(Path file) throws IOException, GeneralSecurityException {
