@@ -16,6 +16,7 @@ import io.locker.protocol.StoreLockSettings;
 import io.locker.spi.Capability;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.WakeListener;
+import io.locker.spi.UncontendedRelease;
 import io.locker.statemachine.StateMachineLimits;
 import io.locker.statemachine.UnreadableDocumentException;
 import java.util.List;
@@ -104,7 +105,9 @@ final class StoreAdapter implements BackendAdapter {
             return new BackendResponse.CurrentRecord(store.post(post.name(), post.requests(), post.wake()));
         }
         if (ask instanceof BackendRequest.Write write) {
-            return new BackendResponse.Written(store.compareAndSet(write.swap()));
+            UncontendedRelease release = write.release();
+            return new BackendResponse.Written(
+                    release == null ? store.compareAndSet(write.swap()) : store.release(release));
         }
         if (ask instanceof BackendRequest.FindDeadSessions bury) {
             return new BackendResponse.DeadSessions(store.sessions().bury(bury.suspects()));

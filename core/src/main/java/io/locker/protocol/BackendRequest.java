@@ -3,8 +3,10 @@ package io.locker.protocol;
 import io.locker.api.LockName;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.Swap;
+import io.locker.spi.UncontendedRelease;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One request to a store. A {@link StoreLockClient} and a {@link SessionLifecycle} say what to ask; somebody else sends
@@ -32,8 +34,9 @@ public sealed interface BackendRequest {
      * Write the document of a lock if nobody else did.
      *
      * @param swap the write
+     * @param release the same write, if it need not wait for the disk; else null
      */
-    record Write(Swap swap) implements BackendRequest {}
+    record Write(Swap swap, @Nullable UncontendedRelease release) implements BackendRequest {}
 
     /**
      * Find out which sessions are dead.

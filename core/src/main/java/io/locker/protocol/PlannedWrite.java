@@ -4,6 +4,7 @@ import io.locker.protocol.PendingOperation.RequiredStep;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
+import io.locker.spi.UncontendedRelease;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Event;
 import io.locker.statemachine.Grant;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The lock as it would be if the next write carried a list of operations, with the answer to each. */
 final class PlannedWrite {
@@ -165,6 +167,26 @@ final class PlannedWrite {
     Swap swap(Set<String> own) {
         String document = state.isIdle() ? null : LockDocument.encode(state);
         return new Swap(state.name(), decoded.record().revision(), document, taken(), sessionsToWake(own));
+    }
+
+    /** The write as a release that a crash may undo without harm; null if it does more than end the only hold. */
+    @Nullable
+    UncontendedRelease asUncontendedRelease() {
+        if (steps.size() != 1 || !state.isIdle() || !decoded.record().inbox().isEmpty()) {
+            return null;
+        }
+        PendingOperation only = steps.get(0).pending;
+        LockState written = decoded.written();
+        boolean alone = only.operation instanceof LockOperation.Release
+                && written.grant(only.at).isPresent()
+                && written.claims().size() == 1
+                && written.lingering().isEmpty()
+                && written.attached().isEmpty();
+        // A document has blanks only between its words.
+        return alone
+                ? new UncontendedRelease(
+                        state.name(), decoded.record().revision(), session(only.at), " " + only.at + " ")
+                : null;
     }
 
     /**

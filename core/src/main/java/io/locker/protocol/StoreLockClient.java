@@ -246,7 +246,7 @@ public final class StoreLockClient {
 
     private BackendRequest write(PlannedWrite draft) {
         drafted = draft;
-        return new BackendRequest.Write(draft.swap(claims.sessions()));
+        return new BackendRequest.Write(draft.swap(claims.sessions()), draft.asUncontendedRelease());
     }
 
     /** Takes the operations of a draft as done that needed no more than this. */

@@ -55,6 +55,23 @@ public non-sealed interface StoreBackend extends Backend {
     SwapResult compareAndSet(Swap swap);
 
     /**
+     * Removes a document as {@link #compareAndSet} does, but may return before the removal is durable. Unless a store
+     * overrides this method, it is an ordinary swap.
+     *
+     * <p>A crash may then bring the document back, with its old revision, but not after a later swap or post of the
+     * lock has changed something. If the session can outlive such a crash, the store wakes it for the lock with each
+     * heartbeat until the claim is gone; {@link UnflushedReleases} keeps track of that.
+     *
+     * @param release what to remove, and on what condition
+     * @return whether it was removed; in both cases the record as it is now
+     * @throws BackendUnavailableException if nothing was removed; a retry is safe
+     * @throws OutcomeUnknownException if it may have been removed, or may be later; read before anything else
+     */
+    default SwapResult release(UncontendedRelease release) {
+        return compareAndSet(release.swap());
+    }
+
+    /**
      * Lists locks that have a document or requests, in the order of their names' code points, which is that of their
      * bytes in UTF-8.
      *

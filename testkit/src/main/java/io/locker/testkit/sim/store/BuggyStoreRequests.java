@@ -27,7 +27,8 @@ final class BuggyStoreRequests {
             Swap swap = write.swap();
             String document = swap.document();
             String mangled = document == null ? null : text(document);
-            return new BackendRequest.Write(new Swap(swap.name(), swap.expected(), mangled, swap.taken(), swap.wake()));
+            return new BackendRequest.Write(
+                    new Swap(swap.name(), swap.expected(), mangled, swap.taken(), swap.wake()), write.release());
         }
         return ask;
     }

@@ -7,11 +7,14 @@ import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
+import io.locker.spi.UncontendedRelease;
 import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.Trace;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -34,6 +37,11 @@ final class SimStore {
     private final StoreBugs bugs;
 
     private Map<String, LockRecord> records = new TreeMap<>();
+
+    /** What the disk has of the locks that were changed since the last write that waited for it. */
+    private final Map<String, LockRecord> flushed = new TreeMap<>();
+
+    private Runnable afterUnflushed = () -> {};
     private long revision;
     private long entries;
     private boolean down;
@@ -97,15 +105,13 @@ final class SimStore {
             return new BackendResponse.CurrentRecord(bugs.seen(bugs.seenByPoster(post(post), post, clock.micros())));
         }
         if (ask instanceof BackendRequest.Write write) {
-            return write(write.swap(), process);
+            return write(write, process);
         }
         if (ask instanceof BackendRequest.OpenSession open) {
             sessions.open(open.session());
             return new BackendResponse.Alive(true);
         }
-        if (ask instanceof BackendRequest.Heartbeat beat) {
-            return new BackendResponse.Alive(sessions.beat(beat.session()));
-        }
+
         if (ask instanceof BackendRequest.CloseSession close) {
             sessions.close(close.session());
             return new BackendResponse.Alive(false);
@@ -113,9 +119,52 @@ final class SimStore {
         throw new IllegalArgumentException("The store knows no such request. ask=" + ask);
     }
 
-    private BackendResponse write(Swap swap, int process) {
+    /**
+     * Carries out a heartbeat that looks for the claims of releases, and waits for the disk.
+     *
+     * @return the locks that have them still; empty if the session is dead
+     */
+    Optional<Set<LockName>> beat(String session, List<UncontendedRelease> releases) {
+        if (!sessions.beat(session)) {
+            return Optional.empty();
+        }
+        flushed.clear();
+        Set<LockName> undone = new TreeSet<>(Comparator.comparing(LockName::value));
+        for (UncontendedRelease release : releases) {
+            String document = kept(release.name()).document();
+            if (document != null && document.contains(release.marker())) {
+                undone.add(release.name());
+            }
+        }
+        return Optional.of(undone);
+    }
+
+    /** Calls back once, after the next write that does not wait for the disk. */
+    void afterNextUnflushed(Runnable callback) {
+        afterUnflushed = callback;
+    }
+
+    /** Goes back to what the disk has. Sessions live on, and all promises to them still count. */
+    void loseUnflushed() {
+        trace.note("store loses unflushed writes", flushed.size(), revision);
+        flushed.forEach((name, record) -> put(new LockName(name), record));
+        flushed.clear();
+        ledger.restored(records);
+    }
+
+    private BackendResponse write(BackendRequest.Write write, int process) {
+        UncontendedRelease release = write.release();
+        Swap swap = release == null ? write.swap() : release.swap();
+        LockRecord before = kept(swap.name());
         SwapResult result = swap(swap, process, swap.expected());
         if (result.applied()) {
+            if (release != null || (swap.expected() == 0 && has(PlantedBug.GRANT_UNFLUSHED))) {
+                flushed.putIfAbsent(swap.name().value(), before);
+                afterUnflushed.run();
+                afterUnflushed = () -> {};
+            } else {
+                flushed.remove(swap.name().value());
+            }
             bugs.again(() -> swap(swap, process, kept(swap.name()).revision()));
         }
         return new BackendResponse.Written(new SwapResult(result.applied(), bugs.seen(result.record())));
@@ -137,6 +186,7 @@ final class SimStore {
     }
 
     private LockRecord post(BackendRequest.Post post) {
+        flushed.remove(post.name().value());
         LockRecord before = kept(post.name());
         List<InboxEntry> inbox = new ArrayList<>(before.inbox());
         for (String request : post.requests()) {
@@ -214,6 +264,7 @@ final class SimStore {
     void restore(Disk disk) {
         trace.note("store goes back", revision, disk.revision);
         records = new TreeMap<>(disk.records);
+        flushed.clear();
         sessions.restore(disk.sessions);
         startedAgain = rules.has(PlantedBug.REVISIONS_START_AGAIN);
         revision = startedAgain ? 0 : disk.revision;

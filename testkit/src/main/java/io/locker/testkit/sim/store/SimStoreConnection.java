@@ -2,17 +2,24 @@ package io.locker.testkit.sim.store;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
+import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
+import io.locker.spi.UncontendedRelease;
+import io.locker.spi.UnflushedReleases;
 import io.locker.testkit.sim.world.EventScheduler;
 import io.locker.testkit.sim.world.NetworkLink;
 import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.SeededRandom;
 import io.locker.testkit.sim.world.SimProcess;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -78,12 +85,15 @@ final class SimStoreConnection {
     private final SeededRandom dice;
     private final int process;
     private final HeartbeatTracker watch = new HeartbeatTracker();
+    private final Map<String, UnflushedReleases> unflushed = new TreeMap<>();
+    private final BiConsumer<String, LockName> waker;
     private RequestConditions fare;
     private long asked;
 
     SimStoreConnection(StoreWorld world, SimProcess host, NetworkLink link, int process) {
         timeline = world.timeline();
         store = world.store();
+        waker = world::wake;
         dice = world.dice().split();
         fare = world.scenario().fare();
         this.host = host;
@@ -107,10 +117,38 @@ final class SimStoreConnection {
             bury(bury.suspects(), dead -> then.accept(new BackendResponse.DeadSessions(dead)), failed);
             return;
         }
-        boolean harmless = ask instanceof BackendRequest.Read
-                || ask instanceof BackendRequest.Heartbeat
-                || ask instanceof BackendRequest.CloseSession;
+        if (ask instanceof BackendRequest.Heartbeat beat) {
+            beat(beat.session(), new Awaited<>(then, failed, late));
+            return;
+        }
+        UncontendedRelease release = ask instanceof BackendRequest.Write write ? write.release() : null;
+        if (release != null && !store.has(PlantedBug.UNFLUSHED_RELEASE_FORGOTTEN)) {
+            releasesOf(release.session()).add(release);
+        }
+        boolean harmless = ask instanceof BackendRequest.Read || ask instanceof BackendRequest.CloseSession;
         send(() -> store.handle(ask, process), harmless, new Awaited<>(then, failed, late));
+    }
+
+    private UnflushedReleases releasesOf(String session) {
+        return unflushed.computeIfAbsent(session, first -> new UnflushedReleases());
+    }
+
+    private void beat(String session, Awaited<BackendResponse> awaited) {
+        List<UncontendedRelease> pending = releasesOf(session).pending();
+        Consumer<Optional<Set<LockName>>> answered = result -> {
+            result.ifPresent(undone -> {
+                releasesOf(session).confirm(pending, undone);
+                undone.forEach(name -> waker.accept(session, name));
+            });
+            awaited.answer(new BackendResponse.Alive(result.isPresent()));
+        };
+        send(
+                () -> store.beat(session, pending),
+                true,
+                new Awaited<>(
+                        answered,
+                        awaited.failure,
+                        result -> awaited.late.accept(new BackendResponse.Alive(result.isPresent()))));
     }
 
     private void bury(Set<String> suspects, Consumer<Set<String>> then, Consumer<LockException> failed) {

@@ -84,7 +84,7 @@ public final class StoreWorld implements SimulatedWorld {
         faults = new StoreWorldFaultInjector(this, dice.split());
     }
 
-    private void wake(String session, LockName name) {
+    void wake(String session, LockName name) {
         int number = SessionIdFormat.processOf(session);
         for (StoreClientProcess process : processes) {
             if (process.number() == number) {

@@ -14,8 +14,10 @@ enum StoreWorldFault {
     CRASH,
     /** The connection of a process is made anew, and wake-ups in between are lost. */
     GAP,
-    /** The store is down for a while and loses nothing. */
+    /** The store is down for a while and loses only the releases that did not wait for its disk. */
     RESTART,
+    /** The store crashes right after the next write that does not wait for its disk, and is back unnoticed. */
+    CRASH_BEFORE_FLUSH,
     /** The store goes back by a little, as after a promotion of a copy that lagged behind. */
     ROLL_BACK,
     /** The store loses all it has. */

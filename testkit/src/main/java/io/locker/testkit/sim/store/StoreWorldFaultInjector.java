@@ -53,7 +53,8 @@ final class StoreWorldFaultInjector {
             case SUSPEND -> freeze(process, true);
             case CRASH -> world.crash(process);
             case GAP -> process.host().run(process::gap);
-            case RESTART -> restart(() -> {});
+            case RESTART -> restart(world.store()::loseUnflushed);
+            case CRASH_BEFORE_FLUSH -> world.store().afterNextUnflushed(this::crashSoon);
             case ROLL_BACK -> rollBack();
             case FLUSH -> restart(() -> lose(new SimStore.Disk(java.util.Map.of(), java.util.Map.of(), 0)));
             case SET_CLOCK -> world.setClock(dice.between(-2_000, 4_000) * EventScheduler.MICRO);
@@ -112,7 +113,18 @@ final class StoreWorldFaultInjector {
                 meanwhile.run();
             }
             world.store().down(false);
-            world.processes().forEach(process -> process.host().run(process::gap));
+            // Behind a pooler, a client does not notice that the store was away.
+            if (scenario.rules().loses() || dice.chance(500)) {
+                world.processes().forEach(process -> process.host().run(process::gap));
+            }
+        });
+    }
+
+    private void crashSoon() {
+        timeline.after(dice.between(0, 5 * EventScheduler.MILLI), () -> {
+            if (!world.isHealed()) {
+                world.store().loseUnflushed();
+            }
         });
     }
 

@@ -1,0 +1,25 @@
+package io.locker.spi;
+
+import io.locker.api.LockName;
+import java.util.Set;
+
+/**
+ * The release of a lock whose document has one hold and nothing else. It removes the document, so it grants nothing and
+ * needs no revision.
+ *
+ * @param name the lock
+ * @param expected the revision that the document must still have
+ * @param session the session of the hold
+ * @param marker a text that a document of this lock contains exactly while it has the claim of that hold
+ */
+public record UncontendedRelease(LockName name, long expected, String session, String marker) {
+
+    /**
+     * Returns the same change as an ordinary swap.
+     *
+     * @return a swap that removes the document, leaves the inbox and wakes nobody
+     */
+    public Swap swap() {
+        return new Swap(name, expected, null, Swap.Taken.NOTHING, Set.of());
+    }
+}

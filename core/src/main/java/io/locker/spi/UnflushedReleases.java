@@ -1,0 +1,62 @@
+package io.locker.spi;
+
+import io.locker.api.LockName;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The {@linkplain StoreBackend#release releases} of one session that a crash of the store may still undo.
+ *
+ * <p>A backend adds a release before it sends it. Each heartbeat looks for the claims of all pending releases, in a
+ * transaction whose commit waits for the disk. A claim that it does not find is gone for good. Safe for use by several
+ * threads; no method blocks.
+ */
+public final class UnflushedReleases {
+    /** Bounds the work of one heartbeat. */
+    private static final int MOST_LOCKS = 2_000;
+
+    /** One for each lock is enough: the grant between two releases has taken the earlier one to the disk. */
+    private final Map<LockName, UncontendedRelease> latest = new ConcurrentHashMap<>();
+
+    /** Begins without any release. */
+    public UnflushedReleases() {}
+
+    /**
+     * Remembers a release, unless those of about 2,000 other locks are pending.
+     *
+     * @param release what is about to be sent
+     * @return whether it is remembered; if not, it has to wait for the disk
+     */
+    public boolean add(UncontendedRelease release) {
+        boolean fits = latest.size() < MOST_LOCKS || latest.containsKey(release.name());
+        if (fits) {
+            latest.put(release.name(), release);
+        }
+        return fits;
+    }
+
+    /**
+     * Returns what the next heartbeat has to look for.
+     *
+     * @return the releases, in no particular order
+     */
+    public List<UncontendedRelease> pending() {
+        return List.copyOf(latest.values());
+    }
+
+    /**
+     * Takes the result of a heartbeat that is on the disk, and forgets the releases whose claims it did not find.
+     *
+     * @param checked what {@link #pending} returned before the heartbeat was sent
+     * @param undone the locks that still have the claim; the backend wakes the session for these
+     */
+    public void confirm(List<UncontendedRelease> checked, Set<LockName> undone) {
+        for (UncontendedRelease release : checked) {
+            if (!undone.contains(release.name())) {
+                latest.remove(release.name(), release);
+            }
+        }
+    }
+}
