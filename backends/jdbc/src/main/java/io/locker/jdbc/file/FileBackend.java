@@ -10,6 +10,7 @@ import io.locker.spi.StoreSessions;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
 import io.locker.spi.TimeSource;
+import io.locker.spi.UncontendedRelease;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -21,7 +22,8 @@ final class FileBackend implements StoreBackend {
     /*
      * Four connections, each opened when first needed.
      *
-     *   writer    posts and swaps; a commit waits for the disk
+     *   writer    posts and swaps; a commit waits for the disk, unless it has only uncontended releases: a
+     *             power cut that undoes those also ends their sessions
      *   reader    reads, which in WAL mode neither wait for writers nor hold them up
      *   keeper    sessions; a commit does not wait for the disk, because a session that a power cut could take away
      *             is dead after it anyway, and a heartbeat should not keep a disk awake
@@ -100,6 +102,12 @@ final class FileBackend implements StoreBackend {
             watch.wakeOwn(swap.name(), swap.wake());
         }
         return result;
+    }
+
+    @Override
+    public SwapResult release(UncontendedRelease release) {
+        watch.markActive();
+        return swaps.release(release);
     }
 
     @Override

@@ -35,6 +35,14 @@ final class FileDatabase {
         Durability(String pragma) {
             this.pragma = pragma;
         }
+
+        /** Sets a connection to it, between two transactions. */
+        void applyTo(Connection connection) throws SQLException {
+            // Not a prepared statement: a pragma may take effect when it is prepared (https://sqlite.org/pragma.html).
+            try (Statement statement = connection.createStatement()) {
+                statement.executeUpdate("pragma synchronous = " + pragma);
+            }
+        }
     }
 
     /** What is left of the log file after it was once longer, because somebody read for long or wrote a lot. */
@@ -95,8 +103,8 @@ final class FileDatabase {
         boolean usable = false;
         try {
             BusyHandler.setHandler(connection, whenLocked);
+            durability.applyTo(connection);
             try (Statement statement = connection.createStatement()) {
-                statement.execute("pragma synchronous = " + durability.pragma);
                 statement.execute("pragma journal_size_limit = " + LOG_BYTES);
             }
             new FileSchema(connection, whenLocked).prepare();

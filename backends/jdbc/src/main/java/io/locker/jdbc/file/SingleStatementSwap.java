@@ -53,6 +53,19 @@ final class SingleStatementSwap {
         return record == null ? null : new SwapResult(true, record);
     }
 
+    /** Does the same inside a transaction that the caller has begun. */
+    static @Nullable SwapResult tryWithin(SqliteStatements sql, Swap swap) throws SQLException {
+        if (!swap.taken().ids().isEmpty()) {
+            return null;
+        }
+        String document = swap.document();
+        String name = swap.name().value();
+        List<LockRecord> rows = document == null
+                ? sql.all(SingleStatementSwap::removed, REMOVE, name, swap.expected())
+                : sql.all(row -> written(row, document), WRITE, name, swap.expected(), document);
+        return rows.isEmpty() ? null : new SwapResult(true, rows.get(0));
+    }
+
     private static LockRecord written(ResultSet row, String document) throws SQLException {
         long at = row.getLong(2);
         return new LockRecord(row.getLong(1), at, document, List.of(), at);

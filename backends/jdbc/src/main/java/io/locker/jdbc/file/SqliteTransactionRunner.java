@@ -1,5 +1,6 @@
 package io.locker.jdbc.file;
 
+import io.locker.jdbc.file.FileDatabase.Durability;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -111,6 +112,29 @@ final class SqliteTransactionRunner {
                 throw committing ? errors.atCommit(e) : errors.unavailable(e);
             }
         });
+    }
+
+    /** Runs a call whose commits do not wait for the disk, on a connection whose other commits do. */
+    <T> T withoutFlush(Supplier<T> call) {
+        return inTurn(() -> {
+            switchTo(Durability.SYSTEM);
+            try {
+                return call.get();
+            } finally {
+                switchTo(Durability.DISK);
+            }
+        });
+    }
+
+    private void switchTo(Durability durability) {
+        Connection present = connection;
+        try {
+            if (present != null) {
+                durability.applyTo(present);
+            }
+        } catch (SQLException e) {
+            drop(); // the next connection waits for the disk
+        }
     }
 
     /** Opens the connection anew for the next call. */

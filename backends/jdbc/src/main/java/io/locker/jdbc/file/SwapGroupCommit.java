@@ -4,16 +4,19 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
+import io.locker.spi.UncontendedRelease;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Commits the swaps of all threads that wait for the connection in one transaction, so that they wait for the disk
- * once. No swap is answered before its commit, and none waits for others to come.
+ * once. No swap is answered before its commit, and none waits for others to come. A group of uncontended releases does
+ * not wait for the disk.
  */
 final class SwapGroupCommit {
     /** Bounds how long other processes wait for the write lock of the database. */
@@ -33,7 +36,14 @@ final class SwapGroupCommit {
     }
 
     SwapResult compareAndSet(Swap swap) {
-        PendingSwap own = new PendingSwap(swap);
+        return submit(new PendingSwap(swap, true));
+    }
+
+    SwapResult release(UncontendedRelease release) {
+        return submit(new PendingSwap(release.swap(), false));
+    }
+
+    private SwapResult submit(PendingSwap own) {
         waiting.add(own);
         try {
             writer.inTurn(() -> {
@@ -53,43 +63,75 @@ final class SwapGroupCommit {
     private void commit(PendingSwap first) {
         List<PendingSwap> group = new ArrayList<>(List.of(first));
         try {
-            boolean alone = waiting.isEmpty()
-                    && wakeUps.isClean()
-                    && wakeUps.others(first.swap.wake()).isEmpty();
-            SwapResult quick = alone ? single.tryOnce(first.swap) : null;
-            List<SwapResult> results = quick != null ? List.of(quick) : writer.write(sql -> fillAndWrite(sql, group));
+            List<SwapResult> results = first.needsFlush || waiting.stream().anyMatch(other -> other.needsFlush)
+                    ? write(group, true)
+                    : writer.withoutFlush(() -> write(group, false));
             for (int i = 0; i < group.size(); i++) {
                 group.get(i).result = results.get(i);
+            }
+        } catch (BackendUnavailableException nothingWritten) {
+            if (group.size() == 1) {
+                first.failure = nothingWritten;
+            } else {
+                group.forEach(this::commitAlone);
             }
         } catch (RuntimeException e) {
             group.forEach(member -> member.failure = e);
         }
     }
 
+    /** One swap may have made its group fail, and the others need not share that. */
+    private void commitAlone(PendingSwap member) {
+        try {
+            member.result = writer.write(sql -> apply(sql, member.swap));
+        } catch (RuntimeException e) {
+            member.failure = e;
+        }
+    }
+
+    private List<SwapResult> write(List<PendingSwap> group, boolean flushes) {
+        Swap first = group.get(0).swap;
+        boolean alone = waiting.isEmpty()
+                && wakeUps.isClean()
+                && wakeUps.others(first.wake()).isEmpty();
+        SwapResult quick = alone ? single.tryOnce(first) : null;
+        return quick != null ? List.of(quick) : writer.write(sql -> fillAndWrite(sql, group, flushes));
+    }
+
     /** The others join once the write lock is taken, so that each may wait for it for its own request timeout. */
-    private List<SwapResult> fillAndWrite(SqliteStatements sql, List<PendingSwap> group) throws SQLException {
-        while (group.size() < LARGEST_GROUP) {
-            PendingSwap next = waiting.poll();
-            if (next == null) {
+    private List<SwapResult> fillAndWrite(SqliteStatements sql, List<PendingSwap> group, boolean flushes)
+            throws SQLException {
+        for (PendingSwap next : waiting) {
+            if (group.size() == LARGEST_GROUP) {
                 break;
             }
-            group.add(next);
+            if ((flushes || !next.needsFlush) && waiting.remove(next)) {
+                group.add(next);
+            }
         }
         wakeUps.clean(sql);
         List<SwapResult> results = new ArrayList<>();
         for (PendingSwap member : group) {
-            results.add(new FileStore(sql).compareAndSet(member.swap, wakeUps.others(member.swap.wake())));
+            results.add(apply(sql, member.swap));
         }
         return results;
+    }
+
+    private SwapResult apply(SqliteStatements sql, Swap swap) throws SQLException {
+        Set<String> wake = wakeUps.others(swap.wake());
+        SwapResult quick = wake.isEmpty() ? SingleStatementSwap.tryWithin(sql, swap) : null;
+        return quick != null ? quick : new FileStore(sql).compareAndSet(swap, wake);
     }
 
     /** A swap and, after its transaction, what came of it. */
     private static final class PendingSwap {
         private final Swap swap;
+        private final boolean needsFlush;
         private volatile @Nullable SwapResult result;
         private volatile @Nullable RuntimeException failure;
 
-        PendingSwap(Swap swap) {
+        PendingSwap(Swap swap, boolean needsFlush) {
+            this.needsFlush = needsFlush;
             this.swap = swap;
         }
 

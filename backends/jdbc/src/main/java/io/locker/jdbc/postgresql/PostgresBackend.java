@@ -8,6 +8,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
+import io.locker.spi.UncontendedRelease;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -38,10 +39,10 @@ final class PostgresBackend implements StoreBackend {
     private final PostgresSessionStore sessions;
     private final Capabilities capabilities;
 
-    private PostgresBackend(PostgresRequestSender calls, PostgresOptions options) {
+    private PostgresBackend(PostgresRequestSender calls, PostgresOptions options, boolean optionalFunctions) {
         String schema = PostgresSchema.quoted(options.schema());
         this.calls = calls;
-        store = new PostgresStore(calls, schema);
+        store = new PostgresStore(calls, schema, optionalFunctions);
         watch = new PostgresWakeUps(calls);
         boolean woken = options.listening() && watch.start();
         sessions = new PostgresSessionStore(calls, schema, watch);
@@ -63,8 +64,9 @@ final class PostgresBackend implements StoreBackend {
         boolean opened = false;
         try {
             calls.findOutWhetherDirect();
-            new PostgresSchema(options.schema(), calls).prepare();
-            PostgresBackend backend = new PostgresBackend(calls, options);
+            PostgresSchema schema = new PostgresSchema(options.schema(), calls);
+            schema.prepare();
+            PostgresBackend backend = new PostgresBackend(calls, options, schema.prepareOptionalFunctions());
             opened = true;
             return backend;
         } finally {
@@ -91,7 +93,12 @@ final class PostgresBackend implements StoreBackend {
 
     @Override
     public SwapResult compareAndSet(Swap swap) {
-        return store.compareAndSet(swap);
+        return store.compareAndSet(swap, true);
+    }
+
+    @Override
+    public SwapResult release(UncontendedRelease release) {
+        return store.compareAndSet(release.swap(), !sessions.confirmLater(release));
     }
 
     @Override

@@ -37,4 +37,9 @@ interface PostgresConnectionSource {
 
     /** Closes what lies idle; later calls fail. */
     void close();
+
+    /** How many requests should use connections at a time. */
+    default int parallelism() {
+        return 4;
+    }
 }

@@ -177,6 +177,11 @@ final class PostgresErrors {
         return STANDBY.equals(e.getSQLState());
     }
 
+    /** Whether the server gave up waiting for a lock, and changed nothing. */
+    static boolean isLockTimeout(SQLException e) {
+        return "55P03".equals(e.getSQLState());
+    }
+
     /** Whether the transaction began with another isolation than READ COMMITTED, and did nothing. */
     static boolean isOtherIsolation(SQLException e) {
         return OTHER_ISOLATION.equals(e.getSQLState());

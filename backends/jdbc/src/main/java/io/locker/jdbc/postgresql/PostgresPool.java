@@ -86,6 +86,11 @@ final class PostgresPool implements PostgresConnectionSource {
     }
 
     @Override
+    public int parallelism() {
+        return address.connections();
+    }
+
+    @Override
     public boolean belongsToProgram() {
         return false;
     }

@@ -48,6 +48,15 @@ final class PostgresRequestSender {
         return requestTimeout;
     }
 
+    /** When the time of a request that begins now is over. */
+    long deadline() {
+        return System.nanoTime() + requestTimeout.toNanos();
+    }
+
+    int parallelism() {
+        return connections.parallelism();
+    }
+
     /** Asks once whether the connections lead to the server itself, which remembers what was prepared. */
     void findOutWhetherDirect() {
         boolean direct = ask(Purpose.REQUEST, (sql, patience) -> sql.isDirect());
@@ -61,7 +70,7 @@ final class PostgresRequestSender {
 
     /** Sends a request that can be repeated without harm; it fails only if it is certain that no answer was had. */
     <T> T ask(Purpose use, Request<T> request) {
-        return call(use, request, null);
+        return call(use, request, null, deadline());
     }
 
     /**
@@ -69,20 +78,20 @@ final class PostgresRequestSender {
      *
      * @param unheard the same without waking, for a server that cannot: a wake-up is a hint, and costs no write
      */
-    <T> T change(Request<T> request, Request<T> unheard) {
-        return call(Purpose.REQUEST, request, unheard);
+    <T> T change(Request<T> request, Request<T> unheard, long deadline) {
+        return call(Purpose.REQUEST, request, unheard, deadline);
     }
 
     /** Sends a request that must not be repeated, where heartbeats go. */
     <T> T changeSession(Request<T> request) {
-        return call(Purpose.HEARTBEAT, request, request);
+        return call(Purpose.HEARTBEAT, request, request, deadline());
     }
 
     /** Sends a request; one that changes something comes with what to send in its place if the server cannot wake. */
-    private <T> T call(Purpose use, Request<T> request, @Nullable Request<T> unheard) {
+    private <T> T call(Purpose use, Request<T> request, @Nullable Request<T> unheard, long deadline) {
         boolean interrupted = Thread.interrupted();
         try {
-            return attempt(use, request, unheard);
+            return attempt(use, request, unheard, deadline);
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -90,8 +99,7 @@ final class PostgresRequestSender {
         }
     }
 
-    private <T> T attempt(Purpose use, Request<T> first, @Nullable Request<T> unheard) {
-        long deadline = System.nanoTime() + requestTimeout.toNanos();
+    private <T> T attempt(Purpose use, Request<T> first, @Nullable Request<T> unheard, long deadline) {
         Request<T> present = first;
         for (boolean again = false; ; again = true) {
             BorrowedConnection loan = borrow(use, deadline);

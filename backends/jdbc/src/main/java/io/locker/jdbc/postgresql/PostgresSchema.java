@@ -1,11 +1,13 @@
 package io.locker.jdbc.postgresql;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.jdbc.postgresql.PostgresConnectionSource.Purpose;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** Makes the tables of a new schema, and refuses what this version cannot use. */
 final class PostgresSchema {
@@ -20,6 +22,9 @@ final class PostgresSchema {
             -- grant execute on all functions in schema @schema@ to somebody;
             """;
 
+    /** What optional.sql makes. A function that changes gets a new name, because installed ones stay as they are. */
+    private static final List<String> OPTIONAL = List.of("locker_swap_batch");
+
     private final String schema;
     private final PostgresRequestSender calls;
 
@@ -33,7 +38,8 @@ final class PostgresSchema {
 
     /** The script for a schema, to be run by {@code psql}, as one transaction. */
     static String script(String schema) {
-        return in(schema, "begin;\n\ncreate schema if not exists @schema@;\n\n" + resource() + GRANTS + "\ncommit;\n");
+        return in(
+                schema, "begin;\n\ncreate schema if not exists @schema@;\n\n" + definitions() + GRANTS + "\ncommit;\n");
     }
 
     /** The same as one statement, which does nothing if somebody else was faster. */
@@ -42,7 +48,7 @@ final class PostgresSchema {
                 schema,
                 "do $locker$ begin\nperform pg_advisory_xact_lock(hashtextextended('locker schema', 0));\n"
                         + "if to_regnamespace('@schema@') is null then\ncreate schema @schema@;\nend if;\n"
-                        + "if to_regclass('@schema@.locker_schema') is null then\n" + resource()
+                        + "if to_regclass('@schema@.locker_schema') is null then\n" + definitions()
                         + "\nend if;\nend $locker$");
     }
 
@@ -54,10 +60,14 @@ final class PostgresSchema {
         return '"' + schema + '"';
     }
 
-    private static String resource() {
-        try (InputStream script = PostgresSchema.class.getResourceAsStream("schema.sql")) {
+    private static String definitions() {
+        return resource("schema.sql") + "\n" + resource("optional.sql");
+    }
+
+    private static String resource(String name) {
+        try (InputStream script = PostgresSchema.class.getResourceAsStream(name)) {
             if (script == null) {
-                throw new IllegalStateException("The resource schema.sql is missing beside the classes.");
+                throw new IllegalStateException("A script is missing beside the classes. script=" + name);
             }
             return new String(script.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
@@ -83,6 +93,36 @@ final class PostgresSchema {
             make();
         }
         check();
+    }
+
+    /**
+     * Says whether this user can call the optional functions. The owner of the tables adds them if they are missing.
+     */
+    boolean prepareOptionalFunctions() {
+        if (hasOptionalFunctions()) {
+            return true;
+        }
+        String add = in(
+                schema,
+                "do $locker$ begin\nif (select pg_get_userbyid(relowner) = current_user from pg_class"
+                        + " where oid = '@schema@.locker_lock'::regclass) then\n"
+                        + "perform pg_advisory_xact_lock(hashtextextended('locker schema', 0));\n"
+                        + resource("optional.sql") + "end if;\nend $locker$");
+        try {
+            calls.ask(Purpose.REQUEST, (sql, patience) -> sql.all(row -> true, add));
+        } catch (NotPermittedException | BackendUnavailableException e) {
+            return false; // everything works without them
+        }
+        return hasOptionalFunctions();
+    }
+
+    private boolean hasOptionalFunctions() {
+        String count = "select count(*) from pg_proc where pronamespace = to_regnamespace(?)"
+                + " and proname = any (?::name[]) and has_function_privilege(oid, 'execute')";
+        String[] names = OPTIONAL.toArray(String[]::new);
+        return calls.ask(
+                Purpose.REQUEST,
+                (sql, patience) -> sql.one(row -> row.getInt(1) == names.length, count, quoted(schema), names));
     }
 
     /** After an unknown outcome it may be done again, so that is no other than none. */

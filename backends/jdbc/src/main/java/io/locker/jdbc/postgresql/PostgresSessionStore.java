@@ -1,11 +1,21 @@
 package io.locker.jdbc.postgresql;
 
+import io.locker.api.LockName;
 import io.locker.jdbc.postgresql.PostgresConnectionSource.Purpose;
 import io.locker.spi.StoreSessions;
+import io.locker.spi.UncontendedRelease;
+import io.locker.spi.UnflushedReleases;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** The sessions of a PostgreSQL backend: a row for each, whose time is over by the server's clock. */
 final class PostgresSessionStore implements StoreSessions {
@@ -16,8 +26,10 @@ final class PostgresSessionStore implements StoreSessions {
     private final PostgresWakeUps watch;
     private final String open;
     private final String beat;
+    private final String beatAndCheck;
     private final String end;
     private final String bury;
+    private final Map<String, UnflushedReleases> unflushed = new ConcurrentHashMap<>();
     private final AtomicLong sweepAt = new AtomicLong(System.nanoTime());
 
     PostgresSessionStore(PostgresRequestSender calls, String schema, PostgresWakeUps watch) {
@@ -25,6 +37,9 @@ final class PostgresSessionStore implements StoreSessions {
         this.watch = watch;
         open = "select " + schema + ".locker_open(?, ?, ?, ?, ?), " + PostgresStandbyAck.WARNED;
         beat = "select " + schema + ".locker_beat(?, ?, ?)";
+        beatAndCheck = beat + ", case when set_config('lock_timeout', '50ms', true) is not null then"
+                + " array(select u.name from unnest(?, ?) u (name, marker), " + schema + ".locker_read(u.name) r"
+                + " where strpos(r.document, u.marker) > 0) end, " + PostgresStandbyAck.WARNED;
         end = "select " + schema + ".locker_end(?, ?)";
         bury = "select " + schema + ".locker_bury(?, ?)";
     }
@@ -51,18 +66,64 @@ final class PostgresSessionStore implements StoreSessions {
         if (!opened) {
             throw new IllegalArgumentException("An id of a session is used once. session=" + session.id());
         }
+        unflushed.put(session.id(), new UnflushedReleases());
+    }
+
+    /** Has the heartbeats of its session look after a release; false if they cannot, and it must wait for the disk. */
+    boolean confirmLater(UncontendedRelease release) {
+        UnflushedReleases releases = unflushed.get(release.session());
+        return releases != null && releases.add(release);
     }
 
     @Override
     public boolean beat(String session) {
         boolean sweep = isTimeToSweep();
-        boolean alive = calls.ask(
-                Purpose.HEARTBEAT,
-                (sql, patience) -> sql.one(row -> row.getBoolean(1), beat, session, sweep, patience));
+        boolean alive = calls.ask(Purpose.HEARTBEAT, (sql, patience) -> sendBeat(sql, session, sweep, patience));
         if (!alive) {
-            watch.forget(session);
+            forget(session);
         }
         return alive;
+    }
+
+    /** The commit of a heartbeat takes all to the disk that its statement has seen. */
+    private boolean sendBeat(PostgresStatements sql, String session, boolean sweep, int patience) throws SQLException {
+        long begin = System.nanoTime();
+        UnflushedReleases releases = unflushed.get(session);
+        List<UncontendedRelease> pending = releases == null ? List.of() : releases.pending();
+        if (releases != null && !pending.isEmpty()) {
+            String[] names =
+                    pending.stream().map(release -> release.name().value()).toArray(String[]::new);
+            String[] markers = pending.stream().map(UncontendedRelease::marker).toArray(String[]::new);
+            try {
+                BeatResult result = sql.one(BeatResult::read, beatAndCheck, session, sweep, patience, names, markers);
+                releases.confirm(pending, result.undone);
+                result.undone.forEach(name -> watch.wakeOwn(session, name));
+                return result.alive;
+            } catch (SQLException e) {
+                // A table of locks that is locked, as by VACUUM FULL, must not end the session.
+                boolean timeLeft = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin) < patience / 2;
+                if (!PostgresErrors.isLockTimeout(e) || !timeLeft) {
+                    throw e;
+                }
+            }
+        }
+        return sql.one(row -> row.getBoolean(1), beat, session, sweep, patience);
+    }
+
+    /** Whether the session lives, and which locks still have a claim that it has released. */
+    private record BeatResult(boolean alive, Set<LockName> undone) {
+        static BeatResult read(ResultSet row) throws SQLException {
+            return new BeatResult(
+                    row.getBoolean(1),
+                    Arrays.stream(PostgresStatements.texts(row, 2))
+                            .map(LockName::new)
+                            .collect(Collectors.toSet()));
+        }
+    }
+
+    private void forget(String session) {
+        watch.forget(session);
+        unflushed.remove(session);
     }
 
     /** One heartbeat in ten seconds also removes the sessions of which nobody asks whether they are dead. */
@@ -74,7 +135,7 @@ final class PostgresSessionStore implements StoreSessions {
 
     @Override
     public void close(String session) {
-        watch.forget(session);
+        forget(session);
         calls.ask(Purpose.HEARTBEAT, (sql, patience) -> sql.all(row -> true, end, session, patience));
     }
 

@@ -9,7 +9,9 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
@@ -128,6 +130,13 @@ final class PostgresStatements {
         } catch (SQLException e) {
             cause.addSuppressed(e);
         }
+    }
+
+    /** Writes texts as the literal of an array, which can be one element of another array whatever its length. */
+    static String arrayLiteral(Collection<String> texts) {
+        StringJoiner literal = new StringJoiner(",", "{", "}");
+        texts.forEach(text -> literal.add('"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"'));
+        return literal.toString();
     }
 
     /** Reads an array of texts; none if it is null. */

@@ -3,39 +3,59 @@ package io.locker.jdbc.postgresql;
 import io.locker.api.LockName;
 import io.locker.jdbc.postgresql.PostgresConnectionSource.Purpose;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
+import io.locker.jdbc.postgresql.SwapBatcher.SwapRequest;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The records of locks, by the functions of the schema. */
-final class PostgresStore {
+final class PostgresStore implements SwapBatcher.Sender {
     private static final String[] NOBODY = {};
 
     /** A handle of an inbox that none has. */
     private static final long NONE = -1;
 
+    /** For how long a swap waits for a batch to begin, and a batch for a row that somebody else has locked. */
+    private static final int BATCH_PATIENCE_MILLIS = 50;
+
+    /** A longer document would hold up the others in its batch. */
+    private static final int LONGEST_BATCHED_DOCUMENT = 16_384;
+
     private final PostgresRequestSender calls;
+    private final boolean optionalFunctions;
+    private final SwapBatcher batcher;
     private final PostgresStandbyAck seal = new PostgresStandbyAck();
     private final String read;
     private final String post;
     private final String swap;
+    private final String swapWithoutFlush;
+    private final String swapBatch;
     private final String names;
 
-    PostgresStore(PostgresRequestSender calls, String schema) {
+    PostgresStore(PostgresRequestSender calls, String schema, boolean optionalFunctions) {
         this.calls = calls;
+        this.optionalFunctions = optionalFunctions;
+        batcher = new SwapBatcher(this, calls.parallelism(), Duration.ofMillis(BATCH_PATIENCE_MILLIS));
         String columns = "select revision, written_at, document, inbox_ids, inbox_requests, at, "
                 + PostgresStandbyAck.WARNED + ", " + PostgresStandbyAck.column(schema);
         read = columns + " from " + schema + ".locker_read(?)";
         post = columns + " from " + schema + ".locker_post(?, ?, ?, ?)";
-        swap = columns + ", applied, " + PostgresStandbyAck.READ_ONLY + " from " + schema
-                + ".locker_swap(?, ?, ?, ?, ?, ?, ?)";
+        String swapColumns = columns + ", applied, " + PostgresStandbyAck.READ_ONLY;
+        String fromSwap = " from " + schema + ".locker_swap(?, ?, ?, ?, ?, ?, ?)";
+        swap = swapColumns + fromSwap;
+        swapWithoutFlush =
+                swapColumns + ", case when applied then set_config('synchronous_commit', 'off', true) end" + fromSwap;
+        swapBatch = swapColumns + ", place from " + schema + ".locker_swap_batch(?, ?, ?, ?, ?, ?, ?, ?)";
         names = "select " + schema + ".locker_names(?, ?, ?)";
     }
 
@@ -52,7 +72,9 @@ final class PostgresStore {
             return read(name);
         }
         Request<LockRecord> unheard = posting(name, requests, Set.of());
-        return seal.confirmed(name, calls.change(wake.isEmpty() ? unheard : posting(name, requests, wake), unheard));
+        return seal.confirmed(
+                name,
+                calls.change(wake.isEmpty() ? unheard : posting(name, requests, wake), unheard, calls.deadline()));
     }
 
     private Request<LockRecord> posting(LockName name, List<String> requests, Set<String> wake) {
@@ -67,17 +89,67 @@ final class PostgresStore {
                 patience);
     }
 
-    SwapResult compareAndSet(Swap wanted) {
-        Request<SwapResult> unheard = swapping(wanted, Set.of());
-        SwapResult result = calls.change(wanted.wake().isEmpty() ? unheard : swapping(wanted, wanted.wake()), unheard);
+    SwapResult compareAndSet(Swap wanted, boolean flush) {
+        SwapRequest request = new SwapRequest(wanted, flush, calls.deadline());
+        String document = wanted.document();
+        boolean batched = optionalFunctions && (document == null || document.length() <= LONGEST_BATCHED_DOCUMENT);
+        SwapResult result = batched ? batcher.swap(request) : sendAlone(request);
         seal.confirmed(wanted.name(), result.record());
         return result;
     }
 
-    private Request<SwapResult> swapping(Swap wanted, Set<String> wake) {
+    @Override
+    public SwapResult sendAlone(SwapRequest request) {
+        Set<String> wake = request.swap().wake();
+        Request<SwapResult> unheard = swapping(request, Set.of());
+        return calls.change(wake.isEmpty() ? unheard : swapping(request, wake), unheard, request.deadline());
+    }
+
+    @Override
+    public Map<LockName, SwapResult> sendBatch(List<SwapRequest> requests) {
+        Object[] values = batchParameters(requests);
+        PostgresStatements.Row<Map.Entry<LockName, SwapResult>> answer = row -> {
+            Swap wanted = requests.get(row.getInt(11) - 1).swap();
+            return Map.entry(wanted.name(), result(row, wanted));
+        };
+        Request<List<Map.Entry<LockName, SwapResult>>> batch = (sql, patience) -> sql.all(answer, swapBatch, values);
+        Map<LockName, SwapResult> results = new HashMap<>();
+        calls.change(batch, batch, requests.get(0).deadline())
+                .forEach(row -> results.put(row.getKey(), row.getValue()));
+        return results;
+    }
+
+    private static Object[] batchParameters(List<SwapRequest> requests) {
+        int size = requests.size();
+        String[] locks = new String[size];
+        long[] expected = new long[size];
+        @Nullable String[] documents = new String[size];
+        String[] taken = new String[size];
+        boolean[] takeAll = new boolean[size];
+        String[] wake = new String[size];
+        boolean flush = false;
+        for (int i = 0; i < size; i++) {
+            Swap wanted = requests.get(i).swap();
+            locks[i] = wanted.name().value();
+            expected[i] = wanted.expected();
+            documents[i] = wanted.document();
+            taken[i] = PostgresStatements.arrayLiteral(wanted.taken().ids());
+            takeAll[i] = wanted.taken().all();
+            wake[i] = PostgresStatements.arrayLiteral(wanted.wake());
+            flush |= requests.get(i).flush();
+        }
+        int patience = BATCH_PATIENCE_MILLIS;
+        long knownToStandbys = 0;
+        return new Object[] {
+            knownToStandbys, patience, locks, expected, documents, taken, takeAll, wake, flush, patience
+        };
+    }
+
+    private Request<SwapResult> swapping(SwapRequest request, Set<String> wake) {
+        Swap wanted = request.swap();
         return (sql, patience) -> sql.one(
                 row -> result(row, wanted),
-                swap,
+                request.flush() ? swap : swapWithoutFlush,
                 seal.known(wanted.name()),
                 patience,
                 wanted.name().value(),

@@ -59,6 +59,14 @@ final class PostgresWakeUps {
         sessions.remove(session);
     }
 
+    /** Wakes a session of this client without the server. */
+    void wakeOwn(String session, LockName lock) {
+        WakeListener listener = sessions.get(session);
+        if (listener != null) {
+            listener.wake(lock);
+        }
+    }
+
     /** Begins to listen, and says whether that is of any use here. */
     boolean start() {
         BorrowedConnection loan = calls.openToKeep();

@@ -11,6 +11,7 @@ import io.locker.api.LockName;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
+import io.locker.spi.UncontendedRelease;
 import io.locker.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,14 +80,32 @@ final class SwapGroupCommitTest {
     }
 
     @Test
-    void aTransactionThatFailsIsToldToAllAndLeavesNothing() {
+    void aSwapThatFailsDoesNotFailTheOthersOfItsGroup() throws Exception {
         writer.write(sql -> sql.change("create trigger fault before insert on locker_lock when new.name = 'b'"
                 + " begin select raise(abort, 'planted'); end"));
 
-        for (FutureTask<SwapResult> swap : together("a", "b", "c")) {
-            assertThatThrownBy(() -> Await.get(swap)).hasCauseInstanceOf(BackendUnavailableException.class);
+        List<FutureTask<SwapResult>> group = together("a", "b", "c");
+
+        assertThat(Await.get(group.get(0)).applied()).isTrue();
+        assertThatThrownBy(() -> Await.get(group.get(1))).hasCauseInstanceOf(BackendUnavailableException.class);
+        assertThat(Await.get(group.get(2)).applied()).isTrue();
+        assertThat(stored()).containsExactly(new LockName("a"), new LockName("c"));
+    }
+
+    @Test
+    void aReleaseDoesNotWaitForTheDiskAndTheNextGrantDoes() {
+        writer.write(sql -> sql.change("create temp table noted (what text)"));
+        for (String change : List.of("insert", "delete")) {
+            writer.write(sql -> sql.change("create temp trigger on_" + change + " after " + change + " on locker_lock"
+                    + " begin insert into noted select '" + change + " ' || synchronous from pragma_synchronous; end"));
         }
-        assertThat(stored()).isEmpty();
+
+        long revision = swaps.compareAndSet(creation("a")).record().revision();
+        swaps.release(new UncontendedRelease(new LockName("a"), revision, "session", "a"));
+        swaps.compareAndSet(creation("a"));
+
+        List<String> noted = writer.read(sql -> sql.all(row -> row.getString(1), "select what from noted"));
+        assertThat(noted).containsExactly("insert 2", "delete 1", "insert 2");
     }
 
     @Test

@@ -136,6 +136,21 @@ final class PostgresTestSchema implements AutoCloseable {
         }
     }
 
+    /** From now on notes for each change of a document with which {@code synchronous_commit} it is committed. */
+    void noteCommits() {
+        run(
+                "create table SCHEMA.commits (place serial, what text)",
+                "create function SCHEMA.note_commit() returns trigger language plpgsql as $$ begin insert into"
+                        + " SCHEMA.commits (what) values (tg_op || ' ' || current_setting('synchronous_commit'));"
+                        + " return null; end $$",
+                "create constraint trigger note_commit after insert or update or delete on SCHEMA.locker_lock"
+                        + " initially deferred for each row execute function SCHEMA.note_commit()");
+    }
+
+    List<String> notedCommits() {
+        return look("select what from SCHEMA.commits order by place");
+    }
+
     /** What the tables have, but for the rows that are always there. */
     List<String> rows() {
         if (look("select to_regclass('SCHEMA.locker_lock')::text").contains(null)) {

@@ -1,0 +1,188 @@
+package io.locker.jdbc.postgresql;
+
+import io.locker.api.LockException;
+import io.locker.api.LockName;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.spi.Swap;
+import io.locker.spi.SwapResult;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gathers the swaps of threads that would wait for a connection, so that they share a round trip and a commit.
+ *
+ * <p>While few swaps are under way, a new one goes at once. Otherwise it queues, and the first in the queue sends the
+ * whole queue on its own thread. A swap that its batch did not carry out goes again alone, so a lock that blocks or
+ * fails concerns only its own caller. An interrupt ends no call; the thread finds it pending afterwards.
+ */
+final class SwapBatcher {
+    /** Each swap takes an advisory lock, and this is PostgreSQL's usual {@code max_locks_per_transaction}. */
+    private static final int LARGEST_BATCH = 64;
+
+    /**
+     * One swap to send.
+     *
+     * @param swap what to write
+     * @param flush whether its commit has to wait for the disk
+     * @param deadline when its request timeout ends, by {@link System#nanoTime}
+     */
+    record SwapRequest(Swap swap, boolean flush, long deadline) {}
+
+    /** Does the round trips. */
+    interface Sender {
+        /** Sends a swap that waits for the turn of its lock. */
+        SwapResult sendAlone(SwapRequest request);
+
+        /** Sends swaps of different locks by the deadline of the first, and answers for those that had their turn. */
+        Map<LockName, SwapResult> sendBatch(List<SwapRequest> requests);
+    }
+
+    private final Sender sender;
+    private final int parallelism;
+    private final long longestWait;
+    private final ReentrantLock guard = new ReentrantLock();
+    private final Deque<Caller> queue = new ArrayDeque<>();
+    private int underWay;
+
+    /**
+     * Makes a batcher.
+     *
+     * @param sender who does the round trips
+     * @param parallelism how many swaps have to be under way before further ones queue
+     * @param longestWait after what time the queue goes although the swaps under way hang
+     */
+    SwapBatcher(Sender sender, int parallelism, Duration longestWait) {
+        this.sender = sender;
+        this.parallelism = parallelism;
+        this.longestWait = longestWait.toNanos();
+    }
+
+    SwapResult swap(SwapRequest request) {
+        Caller own = new Caller(request);
+        guarded(() -> {
+            queue.add(own);
+            startIfRoom();
+        });
+        awaitSignal(own);
+        if (!own.batchToSend.isEmpty()) {
+            send(own.batchToSend);
+        }
+        if (own.failure != null) {
+            throw own.failure;
+        }
+        return own.result != null ? own.result : sender.sendAlone(request);
+    }
+
+    private void awaitSignal(Caller own) {
+        boolean interrupted = false;
+        while (own.signal.getCount() > 0) {
+            try {
+                if (!own.signal.await(longestWait, TimeUnit.NANOSECONDS)) {
+                    guarded(() -> {
+                        while (queue.contains(own)) {
+                            startBatch();
+                        }
+                    });
+                }
+            } catch (InterruptedException e) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void startIfRoom() {
+        while (!queue.isEmpty() && (underWay < parallelism || queue.size() >= LARGEST_BATCH)) {
+            startBatch();
+        }
+    }
+
+    private void startBatch() {
+        List<Caller> batch = new ArrayList<>();
+        Set<LockName> names = new HashSet<>();
+        while (!queue.isEmpty()
+                && batch.size() < LARGEST_BATCH
+                && names.add(queue.element().request.swap().name())) {
+            batch.add(queue.remove());
+        }
+        underWay += batch.size();
+        batch.get(0).batchToSend = batch;
+        batch.get(0).signal.countDown();
+    }
+
+    private void send(List<Caller> batch) {
+        boolean answered = false;
+        try {
+            if (batch.size() == 1) {
+                batch.get(0).result = sender.sendAlone(batch.get(0).request);
+            } else {
+                sendTogether(batch);
+            }
+            answered = true;
+        } finally {
+            guarded(() -> {
+                underWay -= batch.size();
+                startIfRoom();
+            });
+            for (Caller other : batch.subList(1, batch.size())) {
+                if (!answered) {
+                    other.failure = new OutcomeUnknownException(
+                            "The thread that sent the write failed. name="
+                                    + other.request.swap().name().value(),
+                            null);
+                }
+                other.signal.countDown();
+            }
+        }
+    }
+
+    private void sendTogether(List<Caller> batch) {
+        List<SwapRequest> requests =
+                batch.stream().map(caller -> caller.request).toList();
+        try {
+            Map<LockName, SwapResult> results = sender.sendBatch(requests);
+            batch.forEach(
+                    caller -> caller.result = results.get(caller.request.swap().name()));
+        } catch (LockException e) {
+            boolean goAlone = e.effect() == LockException.Effect.NOTHING_CHANGED
+                    && System.nanoTime() - requests.get(0).deadline() < 0;
+            if (!goAlone) {
+                batch.forEach(caller -> caller.failure = e);
+            }
+        }
+    }
+
+    private void guarded(Runnable act) {
+        guard.lock();
+        try {
+            act.run();
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** A thread with its swap. The signal says that it has a batch to send, or that its batch is over. */
+    private static final class Caller {
+        private final SwapRequest request;
+        private final CountDownLatch signal = new CountDownLatch(1);
+        private List<Caller> batchToSend = List.of();
+        private @Nullable SwapResult result;
+        private @Nullable LockException failure;
+
+        Caller(SwapRequest request) {
+            this.request = request;
+        }
+    }
+}

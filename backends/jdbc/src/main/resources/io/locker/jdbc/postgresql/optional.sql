@@ -1,0 +1,78 @@
+-- Functions that only save time. A client uses them where it finds them all and may call them.
+
+-- Swaps different locks in one transaction; each element of the arrays is an argument of locker_swap. The function waits
+-- for no turn, so two calls cannot deadlock: a lock whose turn somebody else has gets no row in the answer. Most swaps
+-- make or remove a document beside an empty inbox, and one statement does all of each kind. The settings keep the plans
+-- on the indexes, however small the tables were when the plans were made.
+create or replace function @schema@.locker_swap_batch(
+  names text[], expected bigint[], documents text[], taken text[], take_all boolean[], wake text[],
+  flush boolean, patience integer)
+returns table (
+  place integer, applied boolean, revision bigint, written_at bigint, document text,
+  inbox_ids bigint[], inbox_requests text[], at bigint)
+language plpgsql set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off
+  set jit = off as $$
+declare
+  ignored text := @schema@.locker_begin(patience);
+  turns integer[] := '{}';
+  to_make integer[];
+  to_remove text[];
+  made text[];
+  removed text[];
+  revisions bigint[];
+  epoch bigint;
+  clock timestamptz;
+  micros bigint;
+begin
+  for n in 1 .. cardinality(names) loop
+    continue when not pg_try_advisory_xact_lock(hashtextextended('locker:' || names[n], 0));
+    turns := turns || n;
+    continue when taken[n] <> '{}' or wake[n] <> '{}';
+    if documents[n] is null then
+      to_remove := to_remove || names[n];
+    elsif expected[n] = 0 then
+      to_make := to_make || n;
+    end if;
+  end loop;
+  clock := clock_timestamp();
+  micros := @schema@.locker_micros(clock);
+  if to_make is not null then
+    epoch := @schema@.locker_draw() >> 42;
+    with done as (
+      insert into @schema@.locker_lock as l (name, revision, written_at, document)
+        select names[n], (epoch << 42) + nextval('@schema@.locker_revision'), clock, documents[n]
+          from unnest(to_make) n
+          where (select i.id from @schema@.locker_inbox i where i.name = names[n] limit 1) is null
+        on conflict do nothing returning l.name, l.revision)
+    select array_agg(d.name), array_agg(d.revision) into made, revisions from done d;
+  end if;
+  if to_remove is not null then
+    with done as (
+      delete from @schema@.locker_lock l
+        where l.name = any (to_remove) and l.revision = expected[array_position(names, l.name)]
+          and (select i.id from @schema@.locker_inbox i where i.name = l.name limit 1) is null
+        returning l.name)
+    select array_agg(d.name) into removed from done d;
+  end if;
+  foreach place in array turns loop
+    revision := revisions[array_position(made, names[place])];
+    if revision is not null or names[place] = any (removed) then
+      applied := true;
+      written_at := case when revision is not null then micros end;
+      document := null;
+      inbox_ids := null;
+      inbox_requests := null;
+      at := micros;
+    else
+      select s.* into applied, revision, written_at, document, inbox_ids, inbox_requests, at
+        from @schema@.locker_swap(names[place], expected[place], documents[place], taken[place]::bigint[],
+          take_all[place], wake[place]::text[], patience) s;
+      flush := flush or not applied;
+    end if;
+    return next;
+  end loop;
+  if not flush then
+    ignored := set_config('synchronous_commit', 'off', true);
+  end if;
+end $$;
+

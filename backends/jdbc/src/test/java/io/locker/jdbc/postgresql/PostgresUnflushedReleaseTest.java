@@ -1,0 +1,123 @@
+package io.locker.jdbc.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.DistributedLock;
+import io.locker.api.Hold;
+import io.locker.api.LockName;
+import io.locker.spi.StoreBackend;
+import io.locker.testkit.Await;
+import io.locker.testkit.server.PostgresLaunchConfig;
+import io.locker.testkit.server.TestServer;
+import io.locker.testkit.server.TestServers;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Releases that do not wait for the disk, and what happens when a crash undoes one. */
+final class PostgresUnflushedReleaseTest {
+    private static final Duration LONG = Duration.ofMinutes(30);
+    private static final LockName NAME = new LockName("unflushed/42");
+
+    private final PostgresTestSchema testSchema = PostgresTestSchema.shared();
+    private final StoreBackend store = testSchema.open();
+    private final Locker locker = Locker.using(store, LockerOptions.defaults().withLease(LONG));
+    private final DistributedLock lock = locker.lock(NAME.value());
+
+    @AfterEach
+    void close() {
+        locker.close();
+        testSchema.close();
+    }
+
+    private boolean beat() {
+        return store.sessions()
+                .beat(testSchema.look("select id from SCHEMA.locker_session").get(0));
+    }
+
+    /** Leaves the tables as a crash does that takes the last commit. */
+    private void releaseAndUndo() throws InterruptedException {
+        Hold hold = lock.acquire();
+        testSchema.run("create table SCHEMA.disk as select * from SCHEMA.locker_lock");
+        hold.release();
+        testSchema.run("insert into SCHEMA.locker_lock select * from SCHEMA.disk");
+    }
+
+    private void beatUntilFree() {
+        Await.until("the claim is gone", () -> beat() && store.read(NAME).isEmpty());
+    }
+
+    @Test
+    void everyGrantWaitsForTheDiskAndAnUncontendedReleaseDoesNot() throws Exception {
+        testSchema.noteCommits();
+
+        lock.acquire().release();
+        lock.acquire().release();
+
+        assertThat(testSchema.notedCommits()).containsExactly("INSERT on", "DELETE off", "INSERT on", "DELETE off");
+    }
+
+    @Test
+    void aClaimThatCameBackGoesWithAHeartbeat() throws Exception {
+        releaseAndUndo();
+
+        beatUntilFree();
+    }
+
+    @Test
+    void aClaimThatCameBackIsNotInTheWayOfItsOwnClient() throws Exception {
+        releaseAndUndo();
+
+        lock.tryAcquire().orElseThrow().release();
+    }
+
+    @Test
+    void aLockedTableStopsNoHeartbeatAndTheReleaseIsCheckedLater() throws Exception {
+        releaseAndUndo();
+        try (Connection connection = testSchema.connect();
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute("lock table " + testSchema.schema() + ".locker_lock");
+
+            assertThat(beat()).isTrue();
+        }
+        beatUntilFree();
+    }
+
+    @Test
+    @Tag("slow")
+    void aKilledServerBringsTheClaimBackAndAnotherClientGetsTheLockWithAGreaterToken() throws Exception {
+        try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
+            PostgresTestSchema own = PostgresTestSchema.on(server);
+            StoreBackend deaf = PostgresTestSchema.open(own.address("listen=false"), LONG);
+            try (Locker first = Locker.using(deaf, LockerOptions.defaults().withLease(LONG))) {
+                String walWriter = own.look("select pid from pg_stat_activity where backend_type = 'walwriter'")
+                        .get(0);
+                Hold hold = first.lock(NAME.value()).acquire();
+                String session =
+                        own.look("select id from SCHEMA.locker_session").get(0);
+                assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + walWriter)
+                                .start()
+                                .waitFor())
+                        .isZero();
+                hold.release();
+                server.kill();
+                server.restart();
+                assertThat(own.rows()).contains("lock " + NAME.value());
+
+                Await.until(
+                        "the claim is gone",
+                        () -> deaf.sessions().beat(session) && deaf.read(NAME).isEmpty());
+                try (Locker second = Locker.open(own.address());
+                        Hold next = second.lock(NAME.value()).acquire()) {
+                    assertThat(next.token().value()).isGreaterThan(hold.token().value());
+                }
+            }
+        }
+    }
+}
