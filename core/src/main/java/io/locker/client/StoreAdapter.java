@@ -14,11 +14,14 @@ import io.locker.protocol.DecodedRecord;
 import io.locker.protocol.LockOperation;
 import io.locker.protocol.StoreLockSettings;
 import io.locker.spi.Capability;
+import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.UncontendedRelease;
 import io.locker.statemachine.StateMachineLimits;
 import io.locker.statemachine.UnreadableDocumentException;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -26,9 +29,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A store as a backend: one lock client for each lock in use. */
 final class StoreAdapter implements BackendAdapter {
@@ -40,12 +45,17 @@ final class StoreAdapter implements BackendAdapter {
 
     private static final int MOST_THREADS = 32;
 
+    private static final int LOCKS_PER_READ = 250;
+
     private final LockClient client;
     private final StoreBackend store;
     private final StoreLockSettings lockSettings;
     private final AtomicBoolean sweeping = new AtomicBoolean();
     private final DeadSessionCleanup sweep;
     private final Map<LockName, StoreLockDriver> drivers = new ConcurrentHashMap<>();
+
+    /** The sessions with claims here, until all lock clients have heard of their end. */
+    private final Set<SessionDriver> sessions = new CopyOnWriteArraySet<>();
 
     StoreAdapter(LockClient client, StoreBackend store) {
         this.client = client;
@@ -162,11 +172,14 @@ final class StoreAdapter implements BackendAdapter {
             SessionDriver session,
             LockOperation operation,
             BiConsumer<ClaimUpdateTracker, ClaimUpdate> turn) {
+        sessions.add(session);
         while (true) {
             StoreLockDriver driver = driver(name);
+            endLostSessions(name, driver, session);
             ClaimUpdateTracker handle = new ClaimUpdateTracker(operation.id(), name, driver, session, turn);
             if (driver.want(operation, handle)) {
                 if (session.isOver()) {
+                    sessions.remove(session);
                     driver.sessionEnded(
                             session.id(),
                             new BackendUnavailableException(
@@ -175,6 +188,20 @@ final class StoreAdapter implements BackendAdapter {
                     driver.withdrawUnlessAnswered(handle, false); // it came too late for those that close() withdraws
                 }
                 return handle;
+            }
+        }
+    }
+
+    /** A holder may hear of its loss and ask again before the lock client hears that the old session is over. */
+    private void endLostSessions(LockName name, StoreLockDriver driver, SessionDriver asking) {
+        for (SessionDriver other : sessions) {
+            if (other != asking && other.isOver()) {
+                driver.sessionEnded(
+                        other.id(),
+                        new BackendUnavailableException(
+                                "The session ended while the claim waited, so its place in the queue is gone; acquire"
+                                        + " again to stand at the end. name=" + name.value() + " session=" + other.id(),
+                                null));
             }
         }
     }
@@ -189,6 +216,7 @@ final class StoreAdapter implements BackendAdapter {
     @Override
     public void sessionEnded(SessionDriver session, Function<LockName, LockException> why) {
         drivers.forEach((name, driver) -> driver.sessionEnded(session.id(), why.apply(name)));
+        sessions.remove(session);
     }
 
     void tidy(LockName name) {
@@ -215,12 +243,32 @@ final class StoreAdapter implements BackendAdapter {
 
     @Override
     public LockInfo inspect(LockName name) {
+        return reading(name, () -> describe(name, store.read(name)));
+    }
+
+    /** Several locks as they are now, in few requests. */
+    List<LockInfo> inspectAll(List<LockName> names) {
+        List<LockInfo> infos = new ArrayList<>();
+        for (int from = 0; from < names.size(); from += LOCKS_PER_READ) {
+            List<LockName> part = names.subList(from, Math.min(names.size(), from + LOCKS_PER_READ));
+            Iterator<LockRecord> records =
+                    reading(part.get(0), () -> store.readAll(part)).iterator();
+            part.forEach(name -> infos.add(reading(name, () -> describe(name, records.next()))));
+        }
+        return infos;
+    }
+
+    private LockInfo describe(LockName name, LockRecord record) {
+        DecodedRecord decoded = DecodedRecord.of(name, record, Set.of(), lockSettings.limits());
+        if (!decoded.coming().sessions().isEmpty()) {
+            sweep.inspected(name);
+        }
+        return LockInfoFactory.of(decoded);
+    }
+
+    private static <T> T reading(LockName name, Supplier<T> read) {
         try {
-            DecodedRecord decoded = look(name);
-            if (!decoded.coming().sessions().isEmpty()) {
-                sweep.inspected(name);
-            }
-            return LockInfoFactory.of(decoded);
+            return read.get();
         } catch (UnreadableDocumentException e) {
             throw new BackendUnavailableException(
                     "The store holds something that is not a lock of this version. name=" + name.value(), e);

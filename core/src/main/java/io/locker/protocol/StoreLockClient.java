@@ -52,6 +52,9 @@ public final class StoreLockClient {
     private final List<ClaimUpdate> updates = new ArrayList<>();
     private final Set<String> dead = new TreeSet<>();
 
+    /** Own sessions that are over and may have left claims here. The store may take them for alive a little longer. */
+    private final Set<String> ended = new TreeSet<>();
+
     private DecodedRecord decoded;
     /** The last request that was sent, and the last whose answer showed the record. */
     private long asked;
@@ -127,7 +130,9 @@ public final class StoreLockClient {
      */
     public void wake(String session, long now) {
         idleSince = now;
-        claims.addSession(session);
+        if (!ended.contains(session)) {
+            claims.addSession(session);
+        }
         woken = true;
     }
 
@@ -149,6 +154,9 @@ public final class StoreLockClient {
      * @param why what its waiters are told
      */
     public void sessionEnded(String session, LockException why) {
+        if (claims.sessions().contains(session)) {
+            ended.add(session);
+        }
         claims.sessionEnded(session, name -> why);
     }
 
@@ -220,6 +228,10 @@ public final class StoreLockClient {
         }
         if (draft.needsDeadSessionCheck()) {
             Set<String> suspects = claims.outlook.others(decoded, dead);
+            if (suspects.stream().anyMatch(ended::contains)) {
+                dropDead(ended);
+                return null;
+            }
             if (!suspects.isEmpty()) {
                 return new BackendRequest.FindDeadSessions(suspects);
             }
@@ -286,9 +298,8 @@ public final class StoreLockClient {
 
     private void take(BackendResponse seen, @Nullable PlannedWrite draft, long now) {
         if (seen instanceof BackendResponse.DeadSessions buried) {
-            dead.addAll(buried.dead());
+            dropDead(buried.dead());
             pendingOperations.forEach(pending -> pending.deadSessionsChecked = true);
-            decoded = DecodedRecord.of(name, decoded.record(), dead, settings.limits());
             return;
         }
         boolean written = seen instanceof BackendResponse.Written answer
@@ -309,6 +320,11 @@ public final class StoreLockClient {
         buryNext = tidying || (looking && claims.outlook.anyWaits());
     }
 
+    private void dropDead(Set<String> sessions) {
+        dead.addAll(sessions);
+        decoded = DecodedRecord.of(name, decoded.record(), dead, settings.limits());
+    }
+
     private void compare(long now) {
         boolean waited = pendingOperations.anyMayWait();
         claims.compare(decoded, now);
@@ -322,6 +338,9 @@ public final class StoreLockClient {
         seenAt = askedAt;
         mustRead = false;
         decoded = DecodedRecord.of(name, record, dead, settings.limits());
+        if (!ended.isEmpty()) {
+            ended.retainAll(decoded.coming().sessions());
+        }
         if (!dead.isEmpty()) {
             dead.retainAll(decoded.written().sessions());
         }

@@ -30,6 +30,18 @@ public non-sealed interface StoreBackend extends Backend {
     LockRecord read(LockName name);
 
     /**
+     * Reads the records of several locks, to show them. They need not be of one moment, and replicas need not have
+     * confirmed them. Unless a store overrides this method, each lock takes a request with a timeout of its own.
+     *
+     * @param names the locks; a few hundred at most
+     * @return their records, in the same order
+     * @throws BackendUnavailableException if no answer could be had; a retry is safe
+     */
+    default List<LockRecord> readAll(List<LockName> names) {
+        return names.stream().map(this::read).toList();
+    }
+
+    /**
      * Appends requests to the inbox of a lock, and wakes sessions. Never conflicts with anything and does not change
      * the revision.
      *

@@ -70,4 +70,12 @@ public abstract class StoreContract {
             return StoreContract.this.newSubject();
         }
     }
+
+    @Nested
+    class Shortcuts extends StoreShortcutTests {
+        @Override
+        StoreSubject newSubject() throws Exception {
+            return StoreContract.this.newSubject();
+        }
+    }
 }

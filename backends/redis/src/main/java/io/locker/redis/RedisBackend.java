@@ -137,6 +137,11 @@ final class RedisBackend implements StoreBackend {
     }
 
     @Override
+    public List<LockRecord> readAll(List<LockName> names) {
+        return store.readAll(names);
+    }
+
+    @Override
     public LockRecord post(LockName name, List<String> requests, Set<String> wake) {
         return store.post(name, requests, wake);
     }

@@ -12,6 +12,7 @@ import java.util.List;
  */
 final class RedisLuaScript {
     static final RedisLuaScript READ = new RedisLuaScript("common.lua", "read.lua");
+    static final RedisLuaScript READ_ALL = new RedisLuaScript("common.lua", "read-all.lua");
     static final RedisLuaScript POST = new RedisLuaScript("common.lua", "post.lua");
     static final RedisLuaScript SWAP = new RedisLuaScript("common.lua", "swap.lua");
     static final RedisLuaScript BURY = new RedisLuaScript("common.lua", "bury.lua");

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The records of locks, each request one script. */
@@ -42,6 +43,17 @@ final class RedisStore {
             }
             return record;
         });
+    }
+
+    List<LockRecord> readAll(List<LockName> names) {
+        List<byte[]> all = new ArrayList<>(keys.ofNoLock());
+        names.forEach(name -> all.add(keys.of(name).get(0)));
+        RedisReply said = link.run(
+                Repeatability.REPEATABLE,
+                (found, deadline) -> RedisLuaScript.READ_ALL.run(found.wire(), all, List.of(NONE, NO), deadline));
+        return IntStream.range(0, names.size())
+                .mapToObj(at -> record(said.at(0).number(), said.at(1).at(at)))
+                .toList();
     }
 
     LockRecord post(LockName name, List<String> requests, Set<String> wake) {

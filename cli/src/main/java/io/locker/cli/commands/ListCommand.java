@@ -2,6 +2,7 @@ package io.locker.cli.commands;
 
 import io.locker.Locker;
 import io.locker.api.LockInfo;
+import io.locker.api.LockName;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Terminal;
 import java.io.PrintStream;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code locker ls}: all locks that are held, awaited or have a value. */
 @Command(name = "ls", description = "Lists the locks that are held, awaited or have a value.", sortOptions = false)
 final class ListCommand implements Callable<Integer> {
-    /** Each look at a lock is a round trip, so several threads look, each at a run of names. */
+    /** On some backends each lock takes a round trip, so several threads look, each at a run of names. */
     private static final int THREADS = 8;
 
     private static final int NAMES_PER_RUN = 250;
@@ -81,8 +82,7 @@ final class ListCommand implements Callable<Integer> {
     /** What became idle between the listing and the look is gone. */
     private List<String> describe(Locker locker, List<String> names) {
         List<String> lines = new ArrayList<>();
-        for (String name : names) {
-            LockInfo info = locker.lock(name).inspect();
+        for (LockInfo info : locker.inspectAll(names.stream().map(LockName::new).toList())) {
             if (!LockText.isIdle(info)) {
                 lines.add(json ? LockJson.of(info) : LockText.line(info));
             }

@@ -12,6 +12,7 @@ import io.locker.spi.SwapResult;
 import io.locker.spi.TimeSource;
 import io.locker.spi.UncontendedRelease;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -78,6 +79,17 @@ final class FileBackend implements StoreBackend {
         watch.markActive();
         // One statement sees one moment, without a transaction.
         return reader.look(sql -> new FileStore(sql).read(name));
+    }
+
+    @Override
+    public List<LockRecord> readAll(List<LockName> names) {
+        return reader.read(sql -> {
+            List<LockRecord> records = new ArrayList<>();
+            for (LockName name : names) {
+                records.add(new FileStore(sql).read(name));
+            }
+            return records;
+        });
     }
 
     @Override

@@ -87,6 +87,11 @@ final class PostgresBackend implements StoreBackend {
     }
 
     @Override
+    public List<LockRecord> readAll(List<LockName> names) {
+        return store.readAll(names);
+    }
+
+    @Override
     public LockRecord post(LockName name, List<String> requests, Set<String> wake) {
         return store.post(name, requests, wake);
     }

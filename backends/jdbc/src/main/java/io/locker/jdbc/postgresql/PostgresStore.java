@@ -36,6 +36,7 @@ final class PostgresStore implements SwapBatcher.Sender {
     private final SwapBatcher batcher;
     private final PostgresStandbyAck seal = new PostgresStandbyAck();
     private final String read;
+    private final String readAll;
     private final String post;
     private final String swap;
     private final String swapWithoutFlush;
@@ -49,6 +50,8 @@ final class PostgresStore implements SwapBatcher.Sender {
         String columns = "select revision, written_at, document, inbox_ids, inbox_requests, at, "
                 + PostgresStandbyAck.WARNED + ", " + PostgresStandbyAck.column(schema);
         read = columns + " from " + schema + ".locker_read(?)";
+        readAll = "select r.* from unnest(?) with ordinality u (name, place), " + schema
+                + ".locker_read(u.name) r order by u.place";
         post = columns + " from " + schema + ".locker_post(?, ?, ?, ?)";
         String swapColumns = columns + ", applied, " + PostgresStandbyAck.READ_ONLY;
         String fromSwap = " from " + schema + ".locker_swap(?, ?, ?, ?, ?, ?, ?)";
@@ -65,6 +68,11 @@ final class PostgresStore implements SwapBatcher.Sender {
                 Purpose.REQUEST,
                 (sql, patience) -> sql.one(row -> record(row, null), read, known, patience, name.value()));
         return seal.confirmed(name, present);
+    }
+
+    List<LockRecord> readAll(List<LockName> locks) {
+        Object all = locks.stream().map(LockName::value).toArray(String[]::new);
+        return calls.ask(Purpose.REQUEST, (sql, patience) -> sql.all(row -> record(row, null), readAll, all));
     }
 
     LockRecord post(LockName name, List<String> requests, Set<String> wake) {

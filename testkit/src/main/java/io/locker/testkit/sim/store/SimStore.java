@@ -139,8 +139,8 @@ final class SimStore {
         return Optional.of(undone);
     }
 
-    /** Calls back once, after the next write that does not wait for the disk. */
-    void afterNextUnflushed(Runnable callback) {
+    /** Calls back after each write that does not wait for the disk. */
+    void afterUnflushed(Runnable callback) {
         afterUnflushed = callback;
     }
 
@@ -161,7 +161,6 @@ final class SimStore {
             if (release != null || (swap.expected() == 0 && has(PlantedBug.GRANT_UNFLUSHED))) {
                 flushed.putIfAbsent(swap.name().value(), before);
                 afterUnflushed.run();
-                afterUnflushed = () -> {};
             } else {
                 flushed.remove(swap.name().value());
             }

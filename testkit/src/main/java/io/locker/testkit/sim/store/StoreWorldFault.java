@@ -16,7 +16,7 @@ enum StoreWorldFault {
     GAP,
     /** The store is down for a while and loses only the releases that did not wait for its disk. */
     RESTART,
-    /** The store crashes right after the next write that does not wait for its disk, and is back unnoticed. */
+    /** From now on the store often crashes after a write that does not wait for its disk, and is back unnoticed. */
     CRASH_BEFORE_FLUSH,
     /** The store goes back by a little, as after a promotion of a copy that lagged behind. */
     ROLL_BACK,

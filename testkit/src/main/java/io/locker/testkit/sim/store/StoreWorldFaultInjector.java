@@ -54,7 +54,7 @@ final class StoreWorldFaultInjector {
             case CRASH -> world.crash(process);
             case GAP -> process.host().run(process::gap);
             case RESTART -> restart(world.store()::loseUnflushed);
-            case CRASH_BEFORE_FLUSH -> world.store().afterNextUnflushed(this::crashSoon);
+            case CRASH_BEFORE_FLUSH -> world.store().afterUnflushed(this::crashSoon);
             case ROLL_BACK -> rollBack();
             case FLUSH -> restart(() -> lose(new SimStore.Disk(java.util.Map.of(), java.util.Map.of(), 0)));
             case SET_CLOCK -> world.setClock(dice.between(-2_000, 4_000) * EventScheduler.MICRO);
@@ -122,7 +122,7 @@ final class StoreWorldFaultInjector {
 
     private void crashSoon() {
         timeline.after(dice.between(0, 5 * EventScheduler.MILLI), () -> {
-            if (!world.isHealed()) {
+            if (!world.isHealed() && dice.chance(500)) {
                 world.store().loseUnflushed();
             }
         });
