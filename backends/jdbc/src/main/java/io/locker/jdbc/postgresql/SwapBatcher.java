@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Gathers the swaps of threads that would wait for a connection, so that they share a round trip and a commit.
  *
  * <p>While few swaps are under way, a new one goes at once. Otherwise it queues, and the first in the queue sends the
- * whole queue on its own thread. A swap that its batch did not carry out goes again alone, so a lock that blocks or
- * fails concerns only its own caller. An interrupt ends no call; the thread finds it pending afterwards.
+ * whole queue on its own thread. Releases that need no flush have a queue of their own, and go while the others wait
+ * for the disk. A swap that its batch did not carry out goes again alone, so a lock that blocks or fails concerns only
+ * its own caller. An interrupt ends no call; the thread finds it pending afterwards.
  */
 final class SwapBatcher {
     /** Each swap takes an advisory lock, and this is PostgreSQL's usual {@code max_locks_per_transaction}. */
@@ -51,8 +53,9 @@ final class SwapBatcher {
     private final int parallelism;
     private final long longestWait;
     private final ReentrantLock guard = new ReentrantLock();
-    private final Deque<Caller> queue = new ArrayDeque<>();
-    private int underWay;
+    private final Lane flushed = new Lane();
+    private final Lane unflushed = new Lane();
+    private final AtomicInteger callers = new AtomicInteger();
 
     /**
      * Makes a batcher.
@@ -69,13 +72,19 @@ final class SwapBatcher {
 
     SwapResult swap(SwapRequest request) {
         Caller own = new Caller(request);
-        guarded(() -> {
-            queue.add(own);
-            startIfRoom();
-        });
-        awaitSignal(own);
-        if (!own.batchToSend.isEmpty()) {
-            send(own.batchToSend);
+        Lane lane = request.flush() ? flushed : unflushed;
+        callers.incrementAndGet();
+        try {
+            guarded(() -> {
+                lane.queue.add(own);
+                startIfRoom(lane);
+            });
+            awaitSignal(lane, own);
+            if (!own.batchToSend.isEmpty()) {
+                send(lane, own.batchToSend);
+            }
+        } finally {
+            callers.decrementAndGet();
         }
         if (own.failure != null) {
             throw own.failure;
@@ -83,14 +92,14 @@ final class SwapBatcher {
         return own.result != null ? own.result : sender.sendAlone(request);
     }
 
-    private void awaitSignal(Caller own) {
+    private void awaitSignal(Lane lane, Caller own) {
         boolean interrupted = false;
         while (own.signal.getCount() > 0) {
             try {
                 if (!own.signal.await(longestWait, TimeUnit.NANOSECONDS)) {
                     guarded(() -> {
-                        while (queue.contains(own)) {
-                            startBatch();
+                        while (lane.queue.contains(own)) {
+                            startBatch(lane);
                         }
                     });
                 }
@@ -103,13 +112,16 @@ final class SwapBatcher {
         }
     }
 
-    private void startIfRoom() {
-        while (!queue.isEmpty() && (underWay < parallelism || queue.size() >= LARGEST_BATCH)) {
-            startBatch();
+    /** In a crowd, one large batch at a time does more than several small ones beside each other. */
+    private void startIfRoom(Lane lane) {
+        int room = callers.get() > 2 * parallelism ? 1 : parallelism;
+        while (!lane.queue.isEmpty() && (lane.underWay < room || lane.queue.size() >= LARGEST_BATCH)) {
+            startBatch(lane);
         }
     }
 
-    private void startBatch() {
+    private static void startBatch(Lane lane) {
+        Deque<Caller> queue = lane.queue;
         List<Caller> batch = new ArrayList<>();
         Set<LockName> names = new HashSet<>();
         while (!queue.isEmpty()
@@ -117,12 +129,12 @@ final class SwapBatcher {
                 && names.add(queue.element().request.swap().name())) {
             batch.add(queue.remove());
         }
-        underWay += batch.size();
+        lane.underWay += batch.size();
         batch.get(0).batchToSend = batch;
         batch.get(0).signal.countDown();
     }
 
-    private void send(List<Caller> batch) {
+    private void send(Lane lane, List<Caller> batch) {
         boolean answered = false;
         try {
             if (batch.size() == 1) {
@@ -133,8 +145,8 @@ final class SwapBatcher {
             answered = true;
         } finally {
             guarded(() -> {
-                underWay -= batch.size();
-                startIfRoom();
+                lane.underWay -= batch.size();
+                startIfRoom(lane);
             });
             for (Caller other : batch.subList(1, batch.size())) {
                 if (!answered) {
@@ -171,6 +183,12 @@ final class SwapBatcher {
         } finally {
             guard.unlock();
         }
+    }
+
+    /** The swaps of one kind that wait, and how many are under way. */
+    private static final class Lane {
+        private final Deque<Caller> queue = new ArrayDeque<>();
+        private int underWay;
     }
 
     /** A thread with its swap. The signal says that it has a batch to send, or that its batch is over. */
