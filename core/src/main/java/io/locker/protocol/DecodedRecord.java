@@ -10,6 +10,7 @@ import io.locker.statemachine.LockState;
 import io.locker.statemachine.OperationContext;
 import io.locker.statemachine.StateMachineLimits;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -38,6 +39,18 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
         LockState written = record.document() == null
                 ? new LockState(name)
                 : LockDocument.decode(name, record.document(), record.revision(), record.writtenAt());
+        return of(written, record, dead, limits);
+    }
+
+    /** Reads the next record of the same lock. A waiter mostly finds the same document, and need not parse it again. */
+    DecodedRecord next(LockRecord later, Set<String> dead, StateMachineLimits limits) {
+        boolean same = later.revision() == record.revision()
+                && later.writtenAt() == record.writtenAt()
+                && Objects.equals(later.document(), record.document());
+        return same ? of(written, later, dead, limits) : of(written.name(), later, dead, limits);
+    }
+
+    private static DecodedRecord of(LockState written, LockRecord record, Set<String> dead, StateMachineLimits limits) {
         if (isSettled(written, record, dead)) {
             return new DecodedRecord(record, written, written, false);
         }
@@ -53,7 +66,8 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
                 coming.applyRequest(request, context);
             }
         }
-        return new DecodedRecord(record, written, coming, !Collections.disjoint(written.sessions(), dead));
+        return new DecodedRecord(
+                record, written, coming, !dead.isEmpty() && !Collections.disjoint(written.sessions(), dead));
     }
 
     /** Whether the next write finds nothing to do but what it carries itself, as with a lock that nobody waits for. */

@@ -322,7 +322,7 @@ public final class StoreLockClient {
 
     private void dropDead(Set<String> sessions) {
         dead.addAll(sessions);
-        decoded = DecodedRecord.of(name, decoded.record(), dead, settings.limits());
+        decoded = decoded.next(decoded.record(), dead, settings.limits());
     }
 
     private void compare(long now) {
@@ -337,7 +337,7 @@ public final class StoreLockClient {
         seenBy = asked;
         seenAt = askedAt;
         mustRead = false;
-        decoded = DecodedRecord.of(name, record, dead, settings.limits());
+        decoded = decoded.next(record, dead, settings.limits());
         if (!ended.isEmpty()) {
             ended.retainAll(decoded.coming().sessions());
         }

@@ -13,7 +13,8 @@ import java.util.Set;
  * posted before a swap is either in the record that the swap leaves behind, or was named as taken by it. Nothing that
  * was posted is ever seen by neither side.
  *
- * <p>Every method blocks for at most the request timeout and may be called from any thread. Two exceptions tell how a
+ * <p>Every method blocks for at most the request timeout and may be called from any thread. Where a
+ * {@link KnownDocument} does not fit the answer, a read with a timeout of its own follows. Two exceptions tell how a
  * call failed: {@link BackendUnavailableException} when it is certain that nothing was changed, and
  * {@link OutcomeUnknownException} when the change may have been made, or may still be made later. Nothing else is
  * thrown for a fault of the backend.
@@ -48,7 +49,7 @@ public non-sealed interface StoreBackend extends Backend {
      * @param name the lock, which need not have a document
      * @param requests encoded requests, appended in this order, all or none; empty only to wake
      * @param wake the sessions to wake after the requests can be seen
-     * @return the record with these requests in its inbox
+     * @return the record with these requests in its inbox, or a later record
      * @throws BackendUnavailableException if nothing was appended; a retry is safe
      * @throws OutcomeUnknownException if they may have been appended, or may be later; read before anything else
      */

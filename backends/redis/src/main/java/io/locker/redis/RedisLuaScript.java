@@ -11,10 +11,10 @@ import java.util.List;
  * A script that the server runs in one step. It is called by its digest, and told in full to a server that forgot it.
  */
 final class RedisLuaScript {
-    static final RedisLuaScript READ = new RedisLuaScript("common.lua", "read.lua");
+    static final RedisLuaScript READ = new RedisLuaScript("common.lua", "delta.lua", "read.lua");
     static final RedisLuaScript READ_ALL = new RedisLuaScript("common.lua", "read-all.lua");
-    static final RedisLuaScript POST = new RedisLuaScript("common.lua", "post.lua");
-    static final RedisLuaScript SWAP = new RedisLuaScript("common.lua", "swap.lua");
+    static final RedisLuaScript POST = new RedisLuaScript("common.lua", "delta.lua", "post.lua");
+    static final RedisLuaScript SWAP = new RedisLuaScript("common.lua", "delta.lua", "swap.lua");
     static final RedisLuaScript BURY = new RedisLuaScript("common.lua", "bury.lua");
     static final RedisLuaScript OPEN = new RedisLuaScript("open.lua");
     static final RedisLuaScript BEAT = new RedisLuaScript("beat.lua");

@@ -1,11 +1,14 @@
 package io.locker.redis;
 
+import io.lettuce.core.codec.Base16;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.redis.RedisPrimaryConnection.Repeatability;
 import io.locker.redis.RedisPrimaryFinder.FoundPrimary;
+import io.locker.spi.DocumentCache;
+import io.locker.spi.KnownDocument;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.Swap;
@@ -24,6 +27,10 @@ final class RedisStore {
     private static final byte[] NO = RedisKeys.bytes("0");
     private static final byte[] NONE = new byte[0];
 
+    /** A shorter document is cheaper to send than to compare. */
+    private static final int SHORTEST_CACHED_DOCUMENT = 600;
+
+    private final DocumentCache documents = new DocumentCache(Base16::digest, SHORTEST_CACHED_DOCUMENT);
     private final RedisPrimaryConnection link;
     private final RedisKeys keys;
     private final boolean confirmed;
@@ -35,14 +42,32 @@ final class RedisStore {
     }
 
     LockRecord read(LockName name) {
-        return link.run(Repeatability.REPEATABLE, (found, deadline) -> {
-            RedisReply said = RedisLuaScript.READ.run(found.wire(), keys.of(name), beginning(name), deadline);
+        return read(name, documents.get(name));
+    }
+
+    private LockRecord resolve(LockName name, @Nullable KnownDocument known, LockRecord answer) {
+        return documents.resolve(name, known, answer).orElseGet(() -> read(name, null));
+    }
+
+    private LockRecord resolvePosted(LockName name, @Nullable KnownDocument known, LockRecord answer) {
+        try {
+            return resolve(name, known, answer);
+        } catch (LockException e) {
+            throw new OutcomeUnknownException("The lock could not be read after a post. name=" + name.value(), e);
+        }
+    }
+
+    private LockRecord read(LockName name, @Nullable KnownDocument known) {
+        LockRecord answer = link.run(Repeatability.REPEATABLE, (found, deadline) -> {
+            RedisReply said =
+                    RedisLuaScript.READ.run(found.wire(), keys.of(name), ending(beginning(name), known), deadline);
             LockRecord record = record(said.at(0).number(), said.at(1));
             if (!record.isEmpty()) {
                 confirm(found, deadline, false);
             }
             return record;
         });
+        return resolve(name, known, answer);
     }
 
     List<LockRecord> readAll(List<LockName> names) {
@@ -57,36 +82,47 @@ final class RedisStore {
     }
 
     LockRecord post(LockName name, List<String> requests, Set<String> wake) {
-        return link.run(requests.isEmpty() ? Repeatability.REPEATABLE : Repeatability.ONCE, (found, deadline) -> {
-            List<byte[]> arguments = beginning(name);
-            publishing(found, arguments);
-            arguments.add(RedisKeys.bytes(Integer.toString(requests.size())));
-            requests.forEach(request -> arguments.add(RedisKeys.bytes(request)));
-            wake.forEach(session -> arguments.add(RedisKeys.bytes(session)));
-            RedisReply said = RedisLuaScript.POST.run(found.wire(), keys.of(name), arguments, deadline);
-            confirm(found, deadline, !requests.isEmpty());
-            return record(said.at(0).number(), said.at(1));
-        });
+        KnownDocument known = documents.get(name);
+        LockRecord answer =
+                link.run(requests.isEmpty() ? Repeatability.REPEATABLE : Repeatability.ONCE, (found, deadline) -> {
+                    List<byte[]> arguments = beginning(name);
+                    publishing(found, arguments);
+                    arguments.add(RedisKeys.bytes(Integer.toString(requests.size())));
+                    requests.forEach(request -> arguments.add(RedisKeys.bytes(request)));
+                    wake.forEach(session -> arguments.add(RedisKeys.bytes(session)));
+                    RedisReply said =
+                            RedisLuaScript.POST.run(found.wire(), keys.of(name), ending(arguments, known), deadline);
+                    confirm(found, deadline, !requests.isEmpty());
+                    return record(said.at(0).number(), said.at(1));
+                });
+        return resolvePosted(name, known, answer);
     }
 
     SwapResult compareAndSet(Swap swap) {
-        return link.run(Repeatability.ONCE, (found, deadline) -> {
+        KnownDocument known = documents.get(swap.name());
+        KnownDocument.Splice splice = known == null ? null : known.spliceFor(swap);
+        SwapResult answer = link.run(Repeatability.ONCE, (found, deadline) -> {
             List<byte[]> arguments = beginning(swap.name());
             publishing(found, arguments);
             String document = swap.document();
             arguments.add(RedisKeys.bytes(Long.toString(swap.expected())));
             arguments.add(document == null ? NO : YES);
-            arguments.add(document == null ? NONE : RedisKeys.bytes(document));
+            arguments.add(document == null ? NONE : RedisKeys.bytes(splice == null ? document : splice.head()));
             arguments.add(swap.taken().all() ? YES : NO);
             arguments.add(RedisKeys.bytes(Integer.toString(swap.taken().ids().size())));
             swap.taken().ids().forEach(id -> arguments.add(RedisKeys.bytes(id)));
             swap.wake().forEach(session -> arguments.add(RedisKeys.bytes(session)));
-            RedisReply said = RedisLuaScript.SWAP.run(found.wire(), keys.of(swap.name()), arguments, deadline);
+            arguments.add(splice == null ? NO : RedisKeys.bytes(Integer.toString(splice.offset())));
+            arguments.add(splice == null ? NO : RedisKeys.bytes(Integer.toString(splice.length())));
+            arguments.add(splice == null ? NONE : RedisKeys.bytes(splice.tail()));
+            RedisReply said =
+                    RedisLuaScript.SWAP.run(found.wire(), keys.of(swap.name()), ending(arguments, known), deadline);
             boolean applied = said.at(0).isNumber(1);
             confirm(found, deadline, applied);
             LockRecord told = record(said.at(1).number(), said.at(3));
             return new SwapResult(applied, applied ? written(told, said.at(2).text(), document) : told);
         });
+        return new SwapResult(answer.applied(), resolve(swap.name(), answer.applied() ? null : known, answer.record()));
     }
 
     /** The record that a swap has left: its document, and what was not taken of the inbox. */
@@ -152,6 +188,13 @@ final class RedisStore {
     /** What the arguments of each script begin with. */
     private List<byte[]> beginning(LockName name) {
         return new ArrayList<>(List.of(RedisKeys.bytes(name.value()), confirmed ? YES : NO));
+    }
+
+    /** Adds what the arguments of each script about one lock end with. */
+    private static List<byte[]> ending(List<byte[]> arguments, @Nullable KnownDocument known) {
+        arguments.add(known == null ? NONE : RedisKeys.bytes(known.version()));
+        arguments.add(known == null ? NONE : RedisKeys.bytes(known.anchor()));
+        return arguments;
     }
 
     private void publishing(FoundPrimary found, List<byte[]> arguments) {

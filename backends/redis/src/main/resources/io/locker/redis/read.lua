@@ -1,2 +1,2 @@
 assertWritable()
-return {now, redis.call('HGETALL', KEYS[1])}
+return {now, record(delta)}

@@ -1,21 +1,30 @@
 package io.locker.jdbc.postgresql;
 
+import io.locker.api.LockException;
 import io.locker.api.LockName;
+import io.locker.api.OutcomeUnknownException;
 import io.locker.jdbc.postgresql.PostgresConnectionSource.Purpose;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
 import io.locker.jdbc.postgresql.SwapBatcher.SwapRequest;
+import io.locker.spi.DocumentCache;
+import io.locker.spi.KnownDocument;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The records of locks, by the functions of the schema. */
@@ -31,7 +40,11 @@ final class PostgresStore implements SwapBatcher.Sender {
     /** A longer document would hold up the others in its batch. */
     private static final int LONGEST_BATCHED_DOCUMENT = 16_384;
 
+    /** A shorter document is cheaper to send than to compare. */
+    private static final int SHORTEST_CACHED_DOCUMENT = 600;
+
     private final PostgresRequestSender calls;
+    private final DocumentCache documents;
     private final boolean optionalFunctions;
     private final SwapBatcher batcher;
     private final PostgresStandbyAck seal = new PostgresStandbyAck();
@@ -41,11 +54,16 @@ final class PostgresStore implements SwapBatcher.Sender {
     private final String swap;
     private final String swapWithoutFlush;
     private final String swapBatch;
+    private final String readDelta;
+    private final String postDelta;
+    private final String swapDelta;
     private final String names;
 
     PostgresStore(PostgresRequestSender calls, String schema, boolean optionalFunctions) {
         this.calls = calls;
         this.optionalFunctions = optionalFunctions;
+        documents = new DocumentCache(
+                PostgresStore::sha256, optionalFunctions ? SHORTEST_CACHED_DOCUMENT : Integer.MAX_VALUE);
         batcher = new SwapBatcher(this, calls.parallelism(), Duration.ofMillis(BATCH_PATIENCE_MILLIS));
         String columns = "select revision, written_at, document, inbox_ids, inbox_requests, at, "
                 + PostgresStandbyAck.WARNED + ", " + PostgresStandbyAck.column(schema);
@@ -59,15 +77,56 @@ final class PostgresStore implements SwapBatcher.Sender {
         swapWithoutFlush =
                 swapColumns + ", case when applied then set_config('synchronous_commit', 'off', true) end" + fromSwap;
         swapBatch = swapColumns + ", place from " + schema + ".locker_swap_batch(?, ?, ?, ?, ?, ?, ?, ?)";
+        String delta = " " + schema + ".locker_delta(document, revision || ' ' || written_at = ?, ?),";
+        readDelta = read.replace(" document,", delta);
+        postDelta = post.replace(" document,", delta);
+        swapDelta =
+                swapColumns.replace(" document,", delta) + " from " + schema + ".locker_splice(?, ?, ?, ?, ?, ?, ?) s, "
+                        + schema + ".locker_swap(?, s.expected, s.next, ?, ?, ?, ?)";
         names = "select " + schema + ".locker_names(?, ?, ?)";
     }
 
     LockRecord read(LockName name) {
-        long known = seal.known(name);
-        LockRecord present = calls.ask(
+        return read(name, documents.get(name));
+    }
+
+    private LockRecord resolve(LockName name, @Nullable KnownDocument known, LockRecord answer) {
+        return documents.resolve(name, known, answer).orElseGet(() -> read(name, null));
+    }
+
+    private LockRecord resolvePosted(LockName name, @Nullable KnownDocument known, LockRecord answer) {
+        try {
+            return resolve(name, known, answer);
+        } catch (LockException e) {
+            throw new OutcomeUnknownException("The lock could not be read after a post. name=" + name.value(), e);
+        }
+    }
+
+    private LockRecord read(LockName name, @Nullable KnownDocument known) {
+        long confirmed = seal.known(name);
+        LockRecord answer = calls.ask(
                 Purpose.REQUEST,
-                (sql, patience) -> sql.one(row -> record(row, null), read, known, patience, name.value()));
-        return seal.confirmed(name, present);
+                (sql, patience) -> sql.one(
+                        row -> record(row, null),
+                        known == null ? read : readDelta,
+                        referringTo(known, confirmed, patience, name.value())));
+        return resolve(name, known, seal.confirmed(name, answer));
+    }
+
+    /** Puts the parameters of {@code locker_delta} in front of the others, if a document is known. */
+    private static Object[] referringTo(@Nullable KnownDocument known, Object... values) {
+        return known == null
+                ? values
+                : Stream.concat(Stream.of(known.version(), known.anchor()), Stream.of(values))
+                        .toArray();
+    }
+
+    private static String sha256(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("This Java has no SHA-256.", e);
+        }
     }
 
     List<LockRecord> readAll(List<LockName> locks) {
@@ -79,31 +138,66 @@ final class PostgresStore implements SwapBatcher.Sender {
         if (requests.isEmpty() && wake.isEmpty()) {
             return read(name);
         }
-        Request<LockRecord> unheard = posting(name, requests, Set.of());
-        return seal.confirmed(
-                name,
-                calls.change(wake.isEmpty() ? unheard : posting(name, requests, wake), unheard, calls.deadline()));
+        KnownDocument known = documents.get(name);
+        Request<LockRecord> unheard = posting(name, known, requests, Set.of());
+        LockRecord answer = calls.change(
+                wake.isEmpty() ? unheard : posting(name, known, requests, wake), unheard, calls.deadline());
+        return resolvePosted(name, known, seal.confirmed(name, answer));
     }
 
-    private Request<LockRecord> posting(LockName name, List<String> requests, Set<String> wake) {
+    private Request<LockRecord> posting(
+            LockName name, @Nullable KnownDocument known, List<String> requests, Set<String> wake) {
         return (sql, patience) -> sql.one(
                 row -> record(row, null),
-                post,
-                seal.known(name),
-                patience,
-                name.value(),
-                requests.toArray(NOBODY),
-                wake.toArray(NOBODY),
-                patience);
+                known == null ? post : postDelta,
+                referringTo(
+                        known,
+                        seal.known(name),
+                        patience,
+                        name.value(),
+                        requests.toArray(NOBODY),
+                        wake.toArray(NOBODY),
+                        patience));
     }
 
     SwapResult compareAndSet(Swap wanted, boolean flush) {
+        KnownDocument known = documents.get(wanted.name());
+        SwapResult answer = known == null ? swapWhole(wanted, flush) : swapSpliced(wanted, known);
+        seal.confirmed(wanted.name(), answer.record());
+        return new SwapResult(
+                answer.applied(), resolve(wanted.name(), answer.applied() ? null : known, answer.record()));
+    }
+
+    private SwapResult swapSpliced(Swap wanted, KnownDocument known) {
+        KnownDocument.Splice splice = known.spliceFor(wanted);
+        Function<Set<String>, Request<SwapResult>> waking = wake -> (sql, patience) -> sql.one(
+                row -> result(row, wanted),
+                swapDelta,
+                known.version(),
+                known.anchor(),
+                seal.known(wanted.name()),
+                patience,
+                wanted.name().value(),
+                known.version(),
+                wanted.expected(),
+                splice == null ? wanted.document() : splice.head(),
+                splice == null ? 0 : splice.offset(),
+                splice == null ? 0 : splice.length(),
+                splice == null ? "" : splice.tail(),
+                wanted.name().value(),
+                wanted.taken().ids().stream().map(PostgresStore::number).toArray(Long[]::new),
+                wanted.taken().all(),
+                wake.toArray(NOBODY),
+                patience);
+        Request<SwapResult> unheard = waking.apply(Set.of());
+        return calls.change(wanted.wake().isEmpty() ? unheard : waking.apply(wanted.wake()), unheard, calls.deadline());
+    }
+
+    private SwapResult swapWhole(Swap wanted, boolean flush) {
         SwapRequest request = new SwapRequest(wanted, flush, calls.deadline());
         String document = wanted.document();
         boolean batched = optionalFunctions && (document == null || document.length() <= LONGEST_BATCHED_DOCUMENT);
-        SwapResult result = batched ? batcher.swap(request) : sendAlone(request);
-        seal.confirmed(wanted.name(), result.record());
-        return result;
+        return batched ? batcher.swap(request) : sendAlone(request);
     }
 
     @Override
@@ -131,7 +225,7 @@ final class PostgresStore implements SwapBatcher.Sender {
         int size = requests.size();
         String[] locks = new String[size];
         long[] expected = new long[size];
-        @Nullable String[] documents = new String[size];
+        @Nullable String[] texts = new String[size];
         String[] taken = new String[size];
         boolean[] takeAll = new boolean[size];
         String[] wake = new String[size];
@@ -140,7 +234,7 @@ final class PostgresStore implements SwapBatcher.Sender {
             Swap wanted = requests.get(i).swap();
             locks[i] = wanted.name().value();
             expected[i] = wanted.expected();
-            documents[i] = wanted.document();
+            texts[i] = wanted.document();
             taken[i] = PostgresStatements.arrayLiteral(wanted.taken().ids());
             takeAll[i] = wanted.taken().all();
             wake[i] = PostgresStatements.arrayLiteral(wanted.wake());
@@ -148,9 +242,7 @@ final class PostgresStore implements SwapBatcher.Sender {
         }
         int patience = BATCH_PATIENCE_MILLIS;
         long knownToStandbys = 0;
-        return new Object[] {
-            knownToStandbys, patience, locks, expected, documents, taken, takeAll, wake, flush, patience
-        };
+        return new Object[] {knownToStandbys, patience, locks, expected, texts, taken, takeAll, wake, flush, patience};
     }
 
     private Request<SwapResult> swapping(SwapRequest request, Set<String> wake) {

@@ -76,3 +76,45 @@ begin
   end if;
 end $$;
 
+-- What stands in place of a document for a client that knows an earlier one; the class KnownDocument has the forms.
+create or replace function @schema@.locker_delta(document text, is_known boolean, anchor text) returns text
+language plpgsql stable strict as $$
+declare
+  bytes bytea;
+  start integer;
+  length integer;
+begin
+  if is_known then
+    return '=';
+  end if;
+  bytes := convert_to(document, 'UTF8');
+  length := position(convert_to(anchor, 'UTF8') in bytes);
+  if length = 0 then
+    return '*' || document;
+  end if;
+  start := position(convert_to(chr(10) || 'wait ', 'UTF8') in bytes);
+  length := length + octet_length(anchor) - start;
+  return format('+%s %s %s %s', start - 1, length, encode(sha256(substr(bytes, start, length)), 'hex'),
+    convert_from(substr(bytes, 1, start - 1) || substr(bytes, start + length), 'UTF8'));
+end $$;
+
+-- Makes the arguments of locker_swap from a head, a run of the known document and a tail. If the lock has another
+-- document, the swap is to expect a revision that none has. Without a run, the head is the whole document.
+create or replace function @schema@.locker_splice(
+  lock_name text, known text, inout expected bigint, inout next text, skipped integer, length integer, tail text)
+language plpgsql stable as $$
+declare
+  run text;
+begin
+  if length > 0 then
+    select convert_from(substr(convert_to(l.document, 'UTF8'), skipped + 1, length), 'UTF8') into run
+      from @schema@.locker_lock l
+      where l.name = lock_name and l.revision || ' ' || @schema@.locker_micros(l.written_at) = known;
+    if found then
+      next := next || run || tail;
+    else
+      expected := -1;
+    end if;
+  end if;
+end $$;
+

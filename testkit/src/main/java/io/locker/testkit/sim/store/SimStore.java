@@ -169,7 +169,7 @@ final class SimStore {
         return new BackendResponse.Written(new SwapResult(result.applied(), bugs.seen(result.record())));
     }
 
-    private LockRecord kept(LockName name) {
+    LockRecord kept(LockName name) {
         LockRecord kept = records.get(name.value());
         return kept == null ? LockRecord.ABSENT : kept;
     }

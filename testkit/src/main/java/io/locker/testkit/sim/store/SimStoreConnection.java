@@ -6,6 +6,8 @@ import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
+import io.locker.spi.LockRecord;
+import io.locker.spi.SwapResult;
 import io.locker.spi.UncontendedRelease;
 import io.locker.spi.UnflushedReleases;
 import io.locker.testkit.sim.world.EventScheduler;
@@ -21,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +90,10 @@ final class SimStoreConnection {
     private final HeartbeatTracker watch = new HeartbeatTracker();
     private final Map<String, UnflushedReleases> unflushed = new TreeMap<>();
     private final BiConsumer<String, LockName> waker;
+
+    /** Null in a process that exchanges whole documents, and where another planted bug may change them. */
+    private final @Nullable SimDeltas deltas;
+
     private RequestConditions fare;
     private long asked;
 
@@ -94,6 +101,8 @@ final class SimStoreConnection {
         timeline = world.timeline();
         store = world.store();
         waker = world::wake;
+        boolean unverified = store.has(PlantedBug.DELTA_UNVERIFIED);
+        deltas = unverified || (process % 2 == 1 && world.rules().bugs().isEmpty()) ? new SimDeltas(!unverified) : null;
         dice = world.dice().split();
         fare = world.scenario().fare();
         this.host = host;
@@ -126,7 +135,47 @@ final class SimStoreConnection {
             releasesOf(release.session()).add(release);
         }
         boolean harmless = ask instanceof BackendRequest.Read || ask instanceof BackendRequest.CloseSession;
-        send(() -> store.handle(ask, process), harmless, new Awaited<>(then, failed, late));
+        if (deltas != null && ask instanceof BackendRequest.Write write) {
+            deltas.checkSplice(write.swap(), store.kept(write.swap().name()));
+        }
+        send(() -> store.handle(ask, process), harmless, new Awaited<>(seen -> receive(ask, seen, then), failed, late));
+    }
+
+    /** Hands on an answer, or a later record if the answer does not fit the document that the process knows. */
+    private void receive(BackendRequest ask, BackendResponse seen, Consumer<BackendResponse> then) {
+        if (deltas != null && ask instanceof BackendRequest.Write write) {
+            SwapResult result = ((BackendResponse.Written) seen).result();
+            LockName name = write.swap().name();
+            if (result.applied()) {
+                deltas.written(name, result.record());
+            } else if (!deltas.transfer(name, result.record())) {
+                readAgain(name, later -> new BackendResponse.Written(new SwapResult(false, later)), UNAVAILABLE, then);
+                return;
+            }
+        } else if (deltas != null && seen instanceof BackendResponse.CurrentRecord current) {
+            LockName name = ask instanceof BackendRequest.Post post ? post.name() : ((BackendRequest.Read) ask).name();
+            if (!deltas.transfer(name, current.record())) {
+                readAgain(
+                        name,
+                        BackendResponse.CurrentRecord::new,
+                        ask instanceof BackendRequest.Post ? UNKNOWN : UNAVAILABLE,
+                        then);
+                return;
+            }
+        }
+        then.accept(seen);
+    }
+
+    private void readAgain(
+            LockName name,
+            Function<LockRecord, BackendResponse> answer,
+            BackendResponse failure,
+            Consumer<BackendResponse> then) {
+        ask(
+                new BackendRequest.Read(name),
+                read -> then.accept(
+                        read instanceof BackendResponse.CurrentRecord later ? answer.apply(later.record()) : failure),
+                late -> {});
     }
 
     private UnflushedReleases releasesOf(String session) {

@@ -1,0 +1,27 @@
+package io.locker.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.testkit.QueueTraffic;
+import io.locker.testkit.server.FaultProxy;
+import io.locker.testkit.server.RedisLaunchConfig;
+import io.locker.testkit.server.TestServer;
+import io.locker.testkit.server.TestServers;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What moves between the server and clients that have seen a long queue. */
+final class RedisLongQueueTest {
+    @Test
+    void neitherAnArrivalNorAHandOverNorAPollMovesTheQueue() throws InterruptedException {
+        try (TestServer server = TestServers.own(RedisLaunchConfig.PLAIN);
+                FaultProxy proxy = new FaultProxy(server.port())) {
+            String address = server.url().replace(":" + server.port(), ":" + proxy.port());
+
+            QueueTraffic traffic = QueueTraffic.measure(proxy, address, 300);
+
+            assertThat(List.of(traffic.arrival(), traffic.handOver(), traffic.poll()))
+                    .allSatisfy(bytes -> assertThat(bytes).isLessThan(traffic.firstLook() / 2));
+        }
+    }
+}
