@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The bytes between two clients and their store, in both directions, at a lock with a queue that both have seen. Each
- * figure is a median, so that a heartbeat or a poll in between does not count.
+ * figure is a median, so that heartbeats, polls and the preparing of statements do not count.
  *
  * @param arrival of one more ticket
  * @param handOver from a release until the other client has the lock
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * @param firstLook of the one look of a third client, which has not seen the queue
  */
 public record QueueTraffic(long arrival, long handOver, long poll, long firstLook) {
-    private static final int ROUNDS = 9;
+    private static final int ROUNDS = 41;
     private static final String LOCK = "queue-traffic";
 
     /**
@@ -44,7 +44,7 @@ public record QueueTraffic(long arrival, long handOver, long poll, long firstLoo
             List<DistributedLock> locks = List.of(one.lock(LOCK), two.lock(LOCK));
             Hold hold = locks.get(1).acquire();
             List<Ticket> tickets = new ArrayList<>();
-            for (int i = 0; i < ROUNDS; i++) {
+            for (int i = 0; i < Math.min(ROUNDS, waiters); i++) {
                 tickets.add(locks.get(i % 2).takeTicket());
             }
             for (int i = ROUNDS; i < waiters; i++) {
@@ -70,7 +70,6 @@ public record QueueTraffic(long arrival, long handOver, long poll, long firstLoo
             long before = proxy.bytes();
             LockInfo unused = third.lock(LOCK).inspect();
             long firstLook = proxy.bytes() - before;
-            hold.release();
             return new QueueTraffic(median(bytes[0]), median(bytes[1]), median(bytes[2]), firstLook);
         }
     }
