@@ -101,7 +101,7 @@ final class SwapGroupCommit {
     /** The others join once the write lock is taken, so that each may wait for it for its own request timeout. */
     private List<SwapResult> fillAndWrite(SqliteStatements sql, List<PendingSwap> group, boolean flushes)
             throws SQLException {
-        for (PendingSwap next : waiting) {
+        for (PendingSwap next : List.copyOf(waiting)) {
             if (group.size() == LARGEST_GROUP) {
                 break;
             }
