@@ -91,7 +91,7 @@ final class PostgresUnflushedReleaseTest {
 
     @Test
     @Tag("slow")
-    void aKilledServerBringsTheClaimBackAndAnotherClientGetsTheLockWithAGreaterToken() throws Exception {
+    void aClaimThatAKilledServerBringsBackGoesAndTokensRise() throws Exception {
         try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
             PostgresTestSchema own = PostgresTestSchema.on(server);
             StoreBackend deaf = PostgresTestSchema.open(own.address("listen=false"), LONG);
