@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedLock;
 import io.locker.api.DistributedSemaphore;
 import io.locker.api.Election;
+import io.locker.api.LockInfo;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockObserver;
@@ -213,6 +214,18 @@ public final class Locker implements AutoCloseable {
      */
     public List<LockName> names(String prefix, String after, int limit) {
         return client.names(prefix, after, limit);
+    }
+
+    /**
+     * Looks at several locks, as {@link DistributedLock#inspect} looks at one. On {@code file:}, {@code postgresql:}
+     * and {@code redis:} one request serves 250 locks; each request blocks for the request timeout at most.
+     *
+     * @param names the locks, such as a page of {@link #names}
+     * @return what is seen of each, in the same order; not of one moment
+     * @throws BackendUnavailableException if no answer could be had; a retry is safe
+     */
+    public List<LockInfo> inspectAll(List<LockName> names) {
+        return client.inspectAll(List.copyOf(Objects.requireNonNull(names, "names")));
     }
 
     /**

@@ -36,6 +36,7 @@ public final class Benchmarks {
         kinds.put("handover", new Kind("file: one lock, several processes and threads", HandOverTrial::new));
         kinds.put("crash", new Kind("file: from the kill of a holder to the next holder", CrashTrial::new));
         kinds.put("peers", new Kind("redis: and postgresql:, beside other libraries' locks", LibrariesTrial::new));
+        kinds.put("queue", new Kind("redis: and postgresql:, the bytes of a long queue", QueueTrafficTrial::new));
         kinds.put("merge", new Kind("one row and many callers: a lock for each, beside merging", MergeTrial::new));
         kinds.put("stream", new Kind("rabbitmq: against a message through a bare stream", LogTrial::ofStream));
         kinds.put("topic", new Kind("kafka: against a record through a bare topic", LogTrial::ofTopic));

@@ -304,6 +304,19 @@ public final class LockClient implements AutoCloseable {
         }
     }
 
+    /**
+     * Looks at several locks.
+     *
+     * @param names the locks
+     * @return what is seen of each, in the same order
+     */
+    public List<LockInfo> inspectAll(List<LockName> names) {
+        refuseIfClosed("");
+        return !names.isEmpty() && adapterOf(names.get(0)) instanceof StoreAdapter store
+                ? store.inspectAll(names)
+                : names.stream().map(this::inspect).toList();
+    }
+
     LockInfo breakHolds(LockName name, String reason) {
         LockInfo before = inspect(name);
         BackendAdapter adapter = adapterOf(name);

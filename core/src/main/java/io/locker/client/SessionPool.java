@@ -66,7 +66,7 @@ final class SessionPool {
             if (closed) {
                 throw new IllegalStateException("The client is closed.");
             }
-            byUse.values().removeIf(SessionDriver::isOver);
+            byUse.values().removeIf(session -> session.overdue() != null || session.isOver());
             SessionDriver present = byUse.get(use);
             if (present != null) {
                 return present;

@@ -7,6 +7,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
+import io.locker.spi.UncontendedRelease;
 import io.locker.testkit.fault.FaultyCalls.CallType;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +52,11 @@ public final class FaultyStore implements StoreBackend {
     @Override
     public SwapResult compareAndSet(Swap swap) {
         return gate.pass(CallType.WRITE, () -> inner.compareAndSet(swap));
+    }
+
+    @Override
+    public SwapResult release(UncontendedRelease release) {
+        return gate.pass(CallType.WRITE, () -> inner.release(release));
     }
 
     @Override

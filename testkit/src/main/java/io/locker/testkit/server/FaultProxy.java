@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -25,6 +26,7 @@ public final class FaultProxy implements AutoCloseable {
     private final Condition thawed = guard.newCondition();
     private volatile int port;
     private final AtomicInteger connections = new AtomicInteger();
+    private final AtomicLong bytes = new AtomicLong();
     private volatile boolean silent;
     private boolean frozen;
 
@@ -59,6 +61,15 @@ public final class FaultProxy implements AutoCloseable {
      */
     public int connections() {
         return connections.get();
+    }
+
+    /**
+     * Returns how many bytes have come so far.
+     *
+     * @return the sum of both directions
+     */
+    public long bytes() {
+        return bytes.get();
     }
 
     /**
@@ -108,6 +119,7 @@ public final class FaultProxy implements AutoCloseable {
             for (int n = from.getInputStream().read(buffer);
                     n >= 0;
                     n = from.getInputStream().read(buffer)) {
+                bytes.addAndGet(n);
                 awaitThaw(from);
                 if (!backwards || !silent) {
                     to.getOutputStream().write(buffer, 0, n);

@@ -33,6 +33,12 @@ public enum PlantedBug {
     REVISIONS_START_AGAIN,
     /** The store forgets a hold now and then when it is read. */
     READ_FORGETS_A_HOLD,
+    /** A write that grants the lock does not wait for the disk. */
+    GRANT_UNFLUSHED,
+    /** Nobody looks whether a crash of the store has undone a release that did not wait for the disk. */
+    UNFLUSHED_RELEASE_FORGOTTEN,
+    /** A client completes a document from the queue that it knows, and compares no digest. */
+    DELTA_UNVERIFIED,
     /** Sessions are judged by the wall clock of whoever asks. */
     EXPIRY_BY_CLIENT_CLOCK,
     /** A session is buried although its time is not over. */
