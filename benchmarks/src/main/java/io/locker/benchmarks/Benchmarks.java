@@ -38,6 +38,7 @@ public final class Benchmarks {
         kinds.put("crash", new Kind("file: from the kill of a holder to the next holder", CrashTrial::new));
         kinds.put("peers", new Kind("redis: and postgresql:, beside other libraries' locks", LibrariesTrial::new));
         kinds.put("kept", new Kind("kept locks on each backend, beside other libraries", KeptLockTrial::new));
+        kinds.put("queue", new Kind("redis: and postgresql:, the bytes of a long queue", QueueTrafficTrial::new));
         kinds.put("merge", new Kind("one row and many callers: a lock for each, beside merging", MergeTrial::new));
         kinds.put("stream", new Kind("rabbitmq: against a message through a bare stream", LogTrial::ofStream));
         kinds.put("topic", new Kind("kafka: against a record through a bare topic", LogTrial::ofTopic));

@@ -13,7 +13,8 @@ import java.util.Set;
  * posted before a swap is either in the record that the swap leaves behind, or was named as taken by it. Nothing that
  * was posted is ever seen by neither side.
  *
- * <p>Every method blocks for at most the request timeout and may be called from any thread. Two exceptions tell how a
+ * <p>Every method blocks for at most the request timeout and may be called from any thread. Where a
+ * {@link KnownDocument} does not fit the answer, a read with a timeout of its own follows. Two exceptions tell how a
  * call failed: {@link BackendUnavailableException} when it is certain that nothing was changed, and
  * {@link OutcomeUnknownException} when the change may have been made, or may still be made later. Nothing else is
  * thrown for a fault of the backend.
@@ -30,13 +31,25 @@ public non-sealed interface StoreBackend extends Backend {
     LockRecord read(LockName name);
 
     /**
+     * Reads the records of several locks, to show them. They need not be of one moment, and replicas need not have
+     * confirmed them. Unless a store overrides this method, each lock takes a request with a timeout of its own.
+     *
+     * @param names the locks; a few hundred at most
+     * @return their records, in the same order
+     * @throws BackendUnavailableException if no answer could be had; a retry is safe
+     */
+    default List<LockRecord> readAll(List<LockName> names) {
+        return names.stream().map(this::read).toList();
+    }
+
+    /**
      * Appends requests to the inbox of a lock, and wakes sessions. Never conflicts with anything and does not change
      * the revision.
      *
      * @param name the lock, which need not have a document
      * @param requests encoded requests, appended in this order, all or none; empty only to wake
      * @param wake the sessions to wake after the requests can be seen
-     * @return the record with these requests in its inbox
+     * @return the record with these requests in its inbox, or a later record
      * @throws BackendUnavailableException if nothing was appended; a retry is safe
      * @throws OutcomeUnknownException if they may have been appended, or may be later; read before anything else
      */
@@ -53,6 +66,23 @@ public non-sealed interface StoreBackend extends Backend {
      * @throws OutcomeUnknownException if it may have been written, or may be later; read before anything else
      */
     SwapResult compareAndSet(Swap swap);
+
+    /**
+     * Removes a document as {@link #compareAndSet} does, but may return before the removal is durable. Unless a store
+     * overrides this method, it is an ordinary swap.
+     *
+     * <p>A crash may then bring the document back, with its old revision, but not after a later swap or post of the
+     * lock has changed something. If the session can outlive such a crash, the store wakes it for the lock with each
+     * heartbeat until the claim is gone; {@link UnflushedReleases} keeps track of that.
+     *
+     * @param release what to remove, and on what condition
+     * @return whether it was removed; in both cases the record as it is now
+     * @throws BackendUnavailableException if nothing was removed; a retry is safe
+     * @throws OutcomeUnknownException if it may have been removed, or may be later; read before anything else
+     */
+    default SwapResult release(UncontendedRelease release) {
+        return compareAndSet(release.swap());
+    }
 
     /**
      * Lists locks that have a document or requests, in the order of their names' code points, which is that of their

@@ -10,7 +10,9 @@ import io.locker.spi.StoreSessions;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
 import io.locker.spi.TimeSource;
+import io.locker.spi.UncontendedRelease;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -21,7 +23,8 @@ final class FileBackend implements StoreBackend {
     /*
      * Four connections, each opened when first needed.
      *
-     *   writer    posts and swaps; a commit waits for the disk
+     *   writer    posts and swaps; a commit waits for the disk, unless it has only uncontended releases: a
+     *             power cut that undoes those also ends their sessions
      *   reader    reads, which in WAL mode neither wait for writers nor hold them up
      *   keeper    sessions; a commit does not wait for the disk, because a session that a power cut could take away
      *             is dead after it anyway, and a heartbeat should not keep a disk awake
@@ -79,6 +82,17 @@ final class FileBackend implements StoreBackend {
     }
 
     @Override
+    public List<LockRecord> readAll(List<LockName> names) {
+        return reader.read(sql -> {
+            List<LockRecord> records = new ArrayList<>();
+            for (LockName name : names) {
+                records.add(new FileStore(sql).read(name));
+            }
+            return records;
+        });
+    }
+
+    @Override
     public LockRecord post(LockName name, List<String> requests, Set<String> wake) {
         watch.markActive();
         Set<String> others = watch.others(wake);
@@ -100,6 +114,12 @@ final class FileBackend implements StoreBackend {
             watch.wakeOwn(swap.name(), swap.wake());
         }
         return result;
+    }
+
+    @Override
+    public SwapResult release(UncontendedRelease release) {
+        watch.markActive();
+        return swaps.release(release);
     }
 
     @Override
