@@ -58,7 +58,7 @@ public record LockInfo(
                 text.append(" purpose=").append(holder.purpose());
             }
             holder.heldFor().ifPresent(held -> text.append(" held=").append(DurationText.of(held)));
-            text.append(" token=").append(holder.token());
+            text.append(" token=").append(holder.token()).append(holder.isKept() ? " kept=true" : "");
         }
         if (holders.size() > 3) {
             text.append(" holders=").append(holders.size());
@@ -95,7 +95,7 @@ public record LockInfo(
 
         /**
          * Returns the token of the grant. A process that hands a lock from thread to thread may have gone on to a later
-         * token of the same revision.
+         * token of the same revision, and one that keeps it to a later revision.
          *
          * @return the token
          */
@@ -111,6 +111,16 @@ public record LockInfo(
         public Optional<Duration> heldFor() {
             return grant.heldFor();
         }
+
+        /**
+         * Says whether the client keeps the grant between its holds, because it takes the lock again and again. It may
+         * or may not use it at this moment. Whoever asks for the lock gets it as soon as it is unused.
+         *
+         * @return whether the lock is kept
+         */
+        public boolean isKept() {
+            return grant.kept();
+        }
     }
 
     /**
@@ -119,14 +129,27 @@ public record LockInfo(
      * @param token its token
      * @param heldFor the time since the grant by the store's clock; empty if it has none
      * @param released whether it has been released and only lasts because it is to be held for a least time
+     * @param kept whether its client {@linkplain Holder#isKept() keeps} it between its holds
      */
-    public record GrantInfo(FencingToken token, Optional<Duration> heldFor, boolean released) {
+    public record GrantInfo(FencingToken token, Optional<Duration> heldFor, boolean released, boolean kept) {
+
+        /**
+         * A grant that is not kept.
+         *
+         * @param token its token
+         * @param heldFor the time since the grant
+         * @param released whether it only lasts for its least time
+         */
+        public GrantInfo(FencingToken token, Optional<Duration> heldFor, boolean released) {
+            this(token, heldFor, released, false);
+        }
         /**
          * Checks the components.
          *
          * @param token as above
          * @param heldFor as above
          * @param released as above
+         * @param kept as above
          */
         public GrantInfo {
             Objects.requireNonNull(token, "token");

@@ -66,7 +66,8 @@ final class LockInfoFactory {
                 .filter(shown)
                 .forEach(grant -> holders.add(holder(
                         grant.claim(),
-                        new GrantInfo(new FencingToken(grant.token()), since(now, grant.since()), false))));
+                        new GrantInfo(
+                                new FencingToken(grant.token()), since(now, grant.since()), false, grant.isKept()))));
         for (Grant.LingeringGrant lingering : written.lingering()) {
             if (lingering.until() > now) {
                 GrantInfo grant = new GrantInfo(

@@ -17,6 +17,15 @@ public record Grant(Claim claim, long token, long since) {
         return token == 0;
     }
 
+    /**
+     * Returns whether its client {@linkplain ClaimOrigin#isKept() keeps} it. One that has changed its mode is in use.
+     *
+     * @return whether it may be unused
+     */
+    public boolean isKept() {
+        return claim.origin().isKept() && claim.demand().isExclusive();
+    }
+
     Grant stamped(long revisionToken, long writtenAt) {
         return isOpen() ? new Grant(claim, revisionToken, writtenAt) : this;
     }

@@ -125,6 +125,15 @@ public abstract sealed class LockView permits LockTransitions {
     }
 
     /**
+     * Returns whether only a {@linkplain Grant#isKept() kept grant} is in the way of a new claim.
+     *
+     * @return whether a claim that queues may get the lock at once
+     */
+    public final boolean isKept() {
+        return waiting() == 0 && holders.size() == 1 && grants().stream().anyMatch(Grant::isKept);
+    }
+
+    /**
      * Returns the holds that were released and keep others out for a while.
      *
      * @return the lingering grants
