@@ -43,25 +43,7 @@ final class ExitCodeTest extends CommandTest {
         @ParameterizedTest(name = "{0}")
         @CsvSource(delimiter = '|', textBlock = """
                 run                               | 64  | locker run needs the name of a lock.
-                run a                             | 64  | locker run needs -- and a command after the name.
-                run a --                          | 64  | locker run needs -- and a command after the name.
-                run a true                        | 64  | The command must be separated from the name by --.
-                run --nonsense a -- true          | 64  | locker run does not know this option.
-                run --wait                        | 64  | This option needs a value.
-                run --wait 1m30 a -- true         | 64  | A duration is a number of seconds, or such as
-                run --wait -5s a -- true          | 64  | A duration must not be negative.
-                run --wait PT-5S a -- true        | 64  | A duration must not be negative.
                 run --wait soon a -- true         | 64  | A duration is a number of seconds, or such as
-                run --wait 9999999999d a -- true  | 64  | A duration is at most 3650 days.
-                run --ttl 0s a -- true            | 64  | This duration must be at least 1ms.
-                run --ttl 99ms a -- true          | 64  | A lease is at least 100ms.
-                run --once-per 0s a -- true       | 64  | This duration must be at least 1ms.
-                run --permits 2 a -- true         | 64  | Permits are given as how many of how many
-                run --permits 3/2 a -- true       | 64  | Permits are given as how many of how many
-                run --permits 0/2 a -- true       | 64  | Permits are given as how many of how many
-                run --quiet --quiet a -- true     | 64  | An option stands twice.
-                run --no-wait --wait 1s a -- true | 64  | These options exclude each other.
-                run --conflict-exit-code 256 a -- true | 64 | An exit code is a number from 0 to 255.
                 run ' ' -- true                   | 64  | A lock name must not be blank.
                 run '' -- true                    | 64  | A lock name must not be empty.
                 run a -- no-such-command-anywhere | 127 | The command was not found.

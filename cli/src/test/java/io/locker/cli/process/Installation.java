@@ -1,5 +1,6 @@
 package io.locker.cli.process;
 
+import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,6 +17,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 
 /**
  * The command as it is installed: the launcher, its jar and the jars beside it, put together from the class path of the
@@ -66,6 +68,9 @@ final class Installation {
 
     private static final Installation SHARED = makeShared();
 
+    /** The part of the shared cache for {@code file:}, found before any test fills another part. */
+    static final Path FILE_CACHE = SHARED.findFileCache();
+
     private final Path directory;
 
     private Installation(Path directory) {
@@ -95,7 +100,7 @@ final class Installation {
      *
      * @param directory where; what was there before is removed
      */
-    static Installation makeIn(Path directory) throws IOException {
+    private static Installation makeIn(Path directory) throws IOException {
         remove(directory);
         for (String kind : ONLY_FOR.keySet()) {
             Files.createDirectories(directory.resolve("lib").resolve(kind));
@@ -169,9 +174,10 @@ final class Installation {
     }
 
     private static void pack(Path classes, Path jar, Manifest manifest) throws IOException {
-        try (OutputStream file = Files.newOutputStream(jar);
+        try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(jar));
                 JarOutputStream out = new JarOutputStream(file, manifest);
                 Stream<Path> files = Files.walk(classes)) {
+            out.setLevel(Deflater.NO_COMPRESSION);
             for (Path path : files.filter(Files::isRegularFile).sorted().toList()) {
                 out.putNextEntry(new JarEntry(classes.relativize(path).toString()));
                 Files.copy(path, out);
@@ -197,6 +203,16 @@ final class Installation {
 
     Path directory() {
         return directory;
+    }
+
+    private Path findFileCache() {
+        try (Stream<Path> paths = Files.walk(cache())) {
+            return paths.filter(path -> Files.exists(path.resolve("sizes")))
+                    .findFirst()
+                    .orElseThrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Where the launcher keeps what it does not want to make twice. */

@@ -48,10 +48,12 @@ final class LauncherTest extends CommandTest {
 
         /** The launcher takes what another has made for the same jar and the same JDK. */
         private void copyFromTheOthers() throws IOException {
-            try (Stream<Path> files = Files.walk(Installation.shared().cache())) {
+            Path from = Installation.FILE_CACHE;
+            Path to = Files.createDirectories(
+                    cache().resolve(Installation.shared().cache().relativize(from)));
+            try (Stream<Path> files = Files.list(from)) {
                 for (Path file : files.toList()) {
-                    Files.copy(
-                            file, cache().resolve(Installation.shared().cache().relativize(file)));
+                    Files.copy(file, to.resolve(from.relativize(file)));
                 }
             }
         }
@@ -239,7 +241,10 @@ final class LauncherTest extends CommandTest {
 
         @Test
         void mayBeReachedByLinksAndHaveSpaces() throws IOException {
-            Path home = Installation.makeIn(file("my locker")).directory();
+            Path home = Files.createDirectory(file("my locker"));
+            Files.copy(launcher(), home.resolve("locker"));
+            Files.copy(launcher().resolveSibling("locker-cli.jar"), home.resolve("locker-cli.jar"));
+            Files.createSymbolicLink(home.resolve("lib"), launcher().resolveSibling("lib"));
             Path link = Files.createSymbolicLink(file("link"), home.resolve("locker"));
             Files.createSymbolicLink(file("second link"), Path.of("link"));
             TestProcess run = launch(file("second link"), WITHOUT_CACHE, "run", "a", "--", "echo", "ran");
@@ -276,7 +281,7 @@ final class LauncherTest extends CommandTest {
 
         private String copying() {
             Path from = Installation.shared().directory();
-            return "echo noise; cp " + from + "/locker-cli.jar cli/target/ && cp -R " + from + "/lib cli/target/";
+            return "echo noise; cp " + from + "/locker-cli.jar cli/target/ && ln -sf " + from + "/lib cli/target/";
         }
 
         private List<String> builds() throws IOException {

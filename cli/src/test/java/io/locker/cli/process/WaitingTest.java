@@ -2,6 +2,7 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.Locker;
 import io.locker.testkit.Await;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -91,11 +92,12 @@ final class WaitingTest extends CommandTest {
         /** Waits for the lock, and has its place in the queue. The line that says so may come before. */
         private TestProcess standsInLine(String... words) {
             TestProcess waiting = run(words);
-            Await.until("a place in the queue", () -> {
-                TestProcess look = locker("show", "--json", "a");
-                return look.exitCode() == 0
-                        && look.out().replaceAll("(?s).*\"waiters\"", "").contains(":" + waiting.pid() + "\"");
-            });
+            try (Locker observer = Locker.open(at())) {
+                Await.until(
+                        "a place in the queue",
+                        () -> observer.lock("a").inspect().waiters().stream()
+                                .anyMatch(waiter -> waiter.holder().endsWith(":" + waiting.pid())));
+            }
             return waiting;
         }
 

@@ -240,7 +240,7 @@ final class GrpcEndpointTest {
             Client client = Client.of(channel);
             Client bystander = Client.of(channel);
             assertThat(bystander.message(0)).isNotNull();
-            client.send(large(100 << 20));
+            client.send(large(8 << 20)); // four times what the transport reads
 
             assertThat(client.status().getCode()).isIn(Status.Code.RESOURCE_EXHAUSTED, Status.Code.CANCELLED);
             bystander.send(beat(1));

@@ -232,7 +232,10 @@ class HttpLocksTest {
             Answer held = client.acquire(name, PERMANENT);
             CompletableFuture<Answer> next = client.postLater(path("acquire"), "{\"wait\":\"25s\",\"ttl\":\"8s\"}");
             awaitWaiters(1);
-            Await.always(Duration.ofSeconds(10), "it waits", () -> waiting() == 1);
+            Await.letPass(Duration.ofSeconds(10));
+            assertThat(waiting())
+                    .as("a claim that had left the queue would not come back")
+                    .isEqualTo(1);
             client.release(name, held).with(200);
             Answer later = Await.get(next, Duration.ofSeconds(10)).with(200);
             long left = later.json().path("expiresInMillis").asLong();

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,19 +48,27 @@ class NodeJsClientTest {
 
     private static final int ROUNDS = 20;
 
+    private static String node = "";
+
+    @TempDir
+    static Path scripts;
+
     @TempDir
     Path root;
 
-    private String node = "";
     private TestCluster cluster;
     private FaultProxy proxy;
     private Locker locker;
 
-    @BeforeEach
-    void begin() throws IOException {
+    @BeforeAll
+    static void install() throws IOException {
         node = ScriptProcess.node();
-        NodeJsPackages.install(root);
-        Files.copy(EXAMPLES.resolve("locker.mjs"), root.resolve("locker.mjs"));
+        NodeJsPackages.install(scripts);
+        Files.copy(EXAMPLES.resolve("locker.mjs"), scripts.resolve("locker.mjs"));
+    }
+
+    @BeforeEach
+    void begin() {
         cluster = TestCluster.start(root.resolve("nodes"), 1);
         proxy = new FaultProxy(cluster.port(0));
         locker = Locker.open(
@@ -77,7 +86,7 @@ class NodeJsClientTest {
 
     private ScriptProcess keeper(int port, String lock, Duration lease, Duration wait) {
         return new ScriptProcess(
-                root,
+                scripts,
                 node,
                 NodeJsClientTest.class,
                 "keeper.mjs",
@@ -128,7 +137,7 @@ class NodeJsClientTest {
 
     private ScriptProcess turns(FencedRegisterServer resource, String who) {
         return new ScriptProcess(
-                root,
+                scripts,
                 node,
                 NodeJsClientTest.class,
                 "turns.mjs",
@@ -137,9 +146,9 @@ class NodeJsClientTest {
 
     @Test
     void theExampleInTheDocumentsRuns() throws Exception {
-        Files.copy(EXAMPLES.resolve("job.mjs"), root.resolve("job.mjs"));
+        Files.copy(EXAMPLES.resolve("job.mjs"), scripts.resolve("job.mjs"));
         Process job = new ProcessBuilder(node, "job.mjs", "127.0.0.1:" + cluster.port(0))
-                .directory(root.toFile())
+                .directory(scripts.toFile())
                 .redirectErrorStream(true)
                 .start();
         try {
@@ -150,17 +159,6 @@ class NodeJsClientTest {
             job.destroyForcibly();
         }
         assertThat(cluster.leftovers()).isEmpty();
-    }
-
-    @Test
-    void aSessionIsKeptByHeartbeats() {
-        try (ScriptProcess keeper = keeper(cluster.port(0), "kept", WATCHED, Duration.ofMinutes(1))) {
-            long token = token(keeper);
-            DistributedLock lock = locker.lock("kept");
-            Await.always(PAST_THE_LEASE, "it is held", () -> isHeld(lock.inspect(), token));
-            givesBack(keeper);
-            assertThat(lock.inspect().isFree()).isTrue();
-        }
     }
 
     private static boolean isHeld(LockInfo lock, long token) {
@@ -182,20 +180,27 @@ class NodeJsClientTest {
     }
 
     @Test
-    void aSessionIsResumedWhenTheConnectionWasCut() {
-        try (ScriptProcess keeper = keeper(proxy.port(), "resumed", WATCHED, Duration.ofMinutes(1))) {
-            long token = token(keeper);
-            for (int i = 0; i < 3; i++) {
-                proxy.cut();
-                Await.until("it has come back", () -> proxy.connections() > 0);
+    void aSessionIsKeptByHeartbeatsAndResumedWhenTheConnectionWasCut() {
+        DistributedLock kept = locker.lock("kept");
+        DistributedLock resumed = locker.lock("resumed");
+        try (ScriptProcess undisturbed = keeper(cluster.port(0), "kept", WATCHED, Duration.ofMinutes(1))) {
+            long keptToken = token(undisturbed);
+            try (ScriptProcess cut = keeper(proxy.port(), "resumed", WATCHED, Duration.ofMinutes(1))) {
+                long resumedToken = token(cut);
+                for (int i = 0; i < 3; i++) {
+                    proxy.cut();
+                    Await.until("it has come back", () -> proxy.connections() > 0);
+                }
+                // A token never comes back, so one look at the end shows that it was held all the time.
+                Await.letPass(PAST_THE_LEASE);
+                assertThat(isHeld(kept.inspect(), keptToken)).isTrue();
+                assertThat(isHeld(resumed.inspect(), resumedToken)).isTrue();
+                givesBack(cut);
             }
-            Await.always(
-                    PAST_THE_LEASE,
-                    "it is held",
-                    () -> isHeld(locker.lock("resumed").inspect(), token));
-            givesBack(keeper);
+            givesBack(undisturbed);
         }
-        assertThat(locker.lock("resumed").inspect().isFree()).isTrue();
+        assertThat(kept.inspect().isFree()).isTrue();
+        assertThat(resumed.inspect().isFree()).isTrue();
     }
 
     @Test

@@ -21,9 +21,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Locks over a connection that is lost and found again. */
 @Tag("one-java")
+@Execution(ExecutionMode.CONCURRENT)
 final class RemoteReconnectTest {
     /** Two thirds of it, as heartbeats come each third, are longer than a busy machine stands still. */
     private static final Duration LEASE = Duration.ofSeconds(10);
@@ -54,27 +57,21 @@ final class RemoteReconnectTest {
     }
 
     @Test
-    void aHoldOutlivesALostConnection() throws Exception {
-        try (Locker locker = open(proxy.port(), LEASE)) {
-            Hold hold = locker.lock("a").acquire();
+    void aHoldOutlivesAConnectionThatIsCutOrGoneWithoutAWord() throws Exception {
+        try (FaultProxy silent = new FaultProxy(cluster.port(0));
+                Locker one = open(proxy.port(), LEASE);
+                Locker other = open(silent.port(), LEASE)) {
+            Hold cut = one.lock("cut").acquire();
+            Hold frozen = other.lock("frozen").acquire();
             proxy.cut();
-            Await.always(PAST_THE_LEASE, "the hold is good", hold::isValid);
+            silent.freezeWhatIsThere();
 
-            assertThat(cluster.table().sessions()).isEqualTo(1);
-            assertThat(hold.release()).isEqualTo(Release.RELEASED);
+            Await.always(PAST_THE_LEASE, "both holds are good", () -> cut.isValid() && frozen.isValid());
+            assertThat(cluster.table().sessions()).isEqualTo(2);
+            assertThat(cut.release()).isEqualTo(Release.RELEASED);
+            assertThat(frozen.release()).isEqualTo(Release.RELEASED);
         }
         Await.until("nothing is left", () -> cluster.table().sessions() == 0);
-    }
-
-    @Test
-    void aHoldOutlivesAConnectionThatIsGoneWithoutAWord() throws Exception {
-        try (Locker locker = open(proxy.port(), LEASE)) {
-            Hold hold = locker.lock("a").acquire();
-            proxy.freezeWhatIsThere();
-            Await.always(PAST_THE_LEASE, "the hold is good", hold::isValid);
-
-            assertThat(hold.release()).isEqualTo(Release.RELEASED);
-        }
     }
 
     @Test

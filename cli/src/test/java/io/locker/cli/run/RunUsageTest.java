@@ -1,0 +1,43 @@
+package io.locker.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.locker.cli.support.CommandException;
+import io.locker.cli.support.ExitCode;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Command lines that {@code locker run} refuses. {@code ExitCodeTest} shows how a process reports a refusal. */
+final class RunUsageTest {
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a                                  | locker run needs -- and a command after the name.
+            a --                               | locker run needs -- and a command after the name.
+            a true                             | The command must be separated from the name by --.
+            --nonsense a -- true               | locker run does not know this option.
+            --wait                             | This option needs a value.
+            --wait 1m30 a -- true              | A duration is a number of seconds, or such as
+            --wait -5s a -- true               | A duration must not be negative.
+            --wait PT-5S a -- true             | A duration must not be negative.
+            --wait 9999999999d a -- true       | A duration is at most 3650 days.
+            --ttl 0s a -- true                 | This duration must be at least 1ms.
+            --ttl 99ms a -- true               | A lease is at least 100ms.
+            --once-per 0s a -- true            | This duration must be at least 1ms.
+            --permits 2 a -- true              | Permits are given as how many of how many
+            --permits 3/2 a -- true            | Permits are given as how many of how many
+            --permits 0/2 a -- true            | Permits are given as how many of how many
+            --quiet --quiet a -- true          | An option stands twice.
+            --no-wait --wait 1s a -- true      | These options exclude each other.
+            --conflict-exit-code 256 a -- true | An exit code is a number from 0 to 255.
+            """)
+    void aBadCommandLineGetsOneSentence(String words, String sentence) {
+        assertThatExceptionOfType(CommandException.class)
+                .isThrownBy(() -> RunParser.parse(List.of(words.split(" ", -1))))
+                .satisfies(refusal -> {
+                    assertThat(refusal.exitCode()).isEqualTo(ExitCode.USAGE);
+                    assertThat(refusal.getMessage()).startsWith(sentence).hasLineCount(1);
+                });
+    }
+}
