@@ -38,7 +38,7 @@ final class ClientEndpoints implements AutoCloseable {
         try {
             HttpEndpointContext node = new HttpEndpointContext(
                     admission,
-                    engine::status,
+                    engine,
                     metrics::text,
                     TimeSource.system(),
                     config.self().grpcPort());

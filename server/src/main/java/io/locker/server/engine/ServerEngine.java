@@ -1,11 +1,13 @@
 package io.locker.server.engine;
 
+import io.locker.api.LockName;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.server.log.LogStatus;
 import io.locker.server.log.ReplicatedLog;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.LockTable;
+import io.locker.statemachine.LockView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -158,6 +160,19 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
      */
     public void recordWaitsTo(LongConsumer histogram) {
         submit(() -> core.waits().recordTo(histogram));
+    }
+
+    /**
+     * Says whether only a kept grant is in the way of a new claim. This is a hint: no majority confirms it.
+     *
+     * @param name the lock
+     * @return the answer; it may be completed while the node stands still, so go on with it on another thread
+     */
+    public CompletableFuture<Boolean> isKept(LockName name) {
+        CompletableFuture<Boolean> kept = new CompletableFuture<>();
+        submit(() -> kept.complete(
+                core.served().table().lock(name).filter(LockView::isKept).isPresent()));
+        return kept;
     }
 
     /** Returns what a question about the table of this node gives, for tests. */

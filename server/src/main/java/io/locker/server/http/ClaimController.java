@@ -1,6 +1,7 @@
 package io.locker.server.http;
 
 import io.locker.api.LockName;
+import io.locker.server.engine.ServerEngine;
 import io.locker.server.http.request.ApiRequest;
 import io.locker.server.http.request.ApiRequest.RequestNumber;
 import io.locker.server.http.request.HttpSessionId;
@@ -37,15 +38,21 @@ final class ClaimController {
 
     private final HttpLimits.Serving limits;
     private final TimeSource time;
+    private final ServerEngine engine;
     private final AtomicInteger remembered = new AtomicInteger();
 
-    ClaimController(HttpLimits.Serving limits, TimeSource time) {
+    ClaimController(HttpLimits.Serving limits, TimeSource time, ServerEngine engine) {
         this.limits = limits;
         this.time = time;
+        this.engine = engine;
     }
 
     long now() {
         return time.nanos();
+    }
+
+    CompletableFuture<Boolean> isKept(LockName name) {
+        return engine.isKept(name);
     }
 
     void acquire(Exchange exchange, EngineConnection connection, ApiRequest.Acquire wanted) {

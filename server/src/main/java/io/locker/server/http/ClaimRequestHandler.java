@@ -42,9 +42,9 @@ final class ClaimRequestHandler implements SessionListener {
     private final Exchange exchange;
     private final EngineConnection connection;
     private final ClaimController claims;
-    private final ClaimWaitRequest operation;
     private final long began;
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
+    private ClaimWaitRequest operation;
     private long sign;
     /** What is told from now on is about this claim, and not about an earlier one of the same id. */
     private boolean begun;
@@ -75,7 +75,7 @@ final class ClaimRequestHandler implements SessionListener {
         return operation.name();
     }
 
-    /** Asks for the claim. */
+    /** Asks for the claim. A kept lock counts as free, so even a request that does not wait queues to recall it. */
     void acquire(ApiRequest.Acquire wanted) {
         connection.listen(id(), this);
         exchange.onGone(this::gone);
@@ -86,6 +86,19 @@ final class ClaimRequestHandler implements SessionListener {
         } else {
             exchange.markRepeatable();
         }
+        if (operation.isTooShortToRecall()) {
+            // Asked first, because the engine would answer a second try of this request as it did the first.
+            claims.isKept(name()).whenCompleteAsync(then(kept -> send(wanted, kept)), loop());
+        } else {
+            send(wanted, false);
+        }
+    }
+
+    private void send(ApiRequest.Acquire wanted, boolean recalls) {
+        if (recalls) {
+            operation = operation.recalling();
+        }
+        HttpSessionId session = operation.session();
         CompletableFuture<Reply> opened = session.ofOneHold()
                 ? connection.reply(
                         loop(),
@@ -132,6 +145,9 @@ final class ClaimRequestHandler implements SessionListener {
         } else if (reply instanceof Reply.Granted) {
             look();
         } else if (reply instanceof Reply.Queued) {
+            if (!operation.mayWait()) {
+                operation = operation.recalling(); // an earlier copy of the request has begun to
+            }
             look();
         } else {
             notGranted(reply);

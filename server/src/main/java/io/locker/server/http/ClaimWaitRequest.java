@@ -4,6 +4,7 @@ import io.locker.api.LockName;
 import io.locker.server.http.request.ApiRequest;
 import io.locker.server.http.request.HttpSessionId;
 import io.locker.statemachine.ClaimId;
+import io.locker.statemachine.ClaimOrigin;
 import java.time.Duration;
 
 /**
@@ -16,6 +17,7 @@ import java.time.Duration;
  * @param kind what kind of request it is
  */
 record ClaimWaitRequest(LockName name, HttpSessionId session, ClaimId id, Duration patience, Kind kind) {
+    private static final Duration RECALL = Duration.ofMillis(ClaimOrigin.RECALL_MILLIS);
 
     /** Kinds of requests. */
     enum Kind {
@@ -49,6 +51,16 @@ record ClaimWaitRequest(LockName name, HttpSessionId session, ClaimId id, Durati
 
     private static Duration least(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
+    }
+
+    /** Whether the request would give up before a client could give a kept lock back. */
+    boolean isTooShortToRecall() {
+        return !staysInQueue() && patience.compareTo(RECALL) < 0;
+    }
+
+    /** Returns this request with the time that it takes to recall a kept lock. */
+    ClaimWaitRequest recalling() {
+        return new ClaimWaitRequest(name, session, id, RECALL, Kind.WAIT);
     }
 
     boolean mayWait() {

@@ -55,7 +55,10 @@ public final class HttpEndpoint implements AutoCloseable {
                 helper, limits.serving().call(), limits.counts().connections());
         NodeController views = new NodeController(node, settings.urls(), metrics, helper);
         RequestRouter front = new RequestRouter(
-                node.admission(), connections, new ClaimController(limits.serving(), node.time()), views);
+                node.admission(),
+                connections,
+                new ClaimController(limits.serving(), node.time(), node.engine()),
+                views);
         shared = new SharedConnectionContext(front, new RequestReader(words()), settings, metrics);
         ChannelFuture bound = new ServerBootstrap()
                 .group(network)

@@ -1,7 +1,7 @@
 package io.locker.server.http;
 
 import io.locker.server.access.ClientAuthenticator;
-import io.locker.server.engine.ServerStatus;
+import io.locker.server.engine.ServerEngine;
 import io.locker.spi.TimeSource;
 import java.util.function.Supplier;
 
@@ -10,14 +10,10 @@ import java.util.function.Supplier;
  *
  * @param admission decides who comes in. Requests that it sends to {@linkplain Object#equals equal} acceptors share a
  *     line
- * @param status says how the node stands; may block for a moment
+ * @param engine says how the node stands and which locks are kept; commands go through the admission
  * @param metrics further metrics in the text format of Prometheus, each line with its end; empty for none
  * @param time the monotonic clock
  * @param grpcPort where the same node is reached by gRPC, for those who came to the wrong port; 0 if it is not
  */
 public record HttpEndpointContext(
-        ClientAuthenticator admission,
-        Supplier<ServerStatus> status,
-        Supplier<String> metrics,
-        TimeSource time,
-        int grpcPort) {}
+        ClientAuthenticator admission, ServerEngine engine, Supplier<String> metrics, TimeSource time, int grpcPort) {}

@@ -45,6 +45,7 @@ final class LockJson {
                 .put("token", Long.toString(grant.token()))
                 .put("heldForMillis", Math.max(0, now - grant.since()) / 1_000)
                 .put("released", released)
+                .put("kept", !released && grant.isKept())
                 .done();
     }
 

@@ -96,7 +96,7 @@ final class NodeController {
         }
         looking.execute(() -> {
             try {
-                fresh.shows().complete(node.status().get());
+                fresh.shows().complete(node.engine().status());
             } catch (RuntimeException e) {
                 fresh.shows().completeExceptionally(e);
             }

@@ -25,15 +25,18 @@ class ClaimRequestHandlerTest {
     private static final LockName LOCK = new LockName("wanted");
     private static final Duration HOUR = Duration.ofHours(1);
 
-    private final ClaimController claims =
-            new ClaimController(HttpLimits.defaults().serving(), TimeSource.system());
     private final HttpSessionId session = HttpSessionId.of(true, HOUR, "next");
+    private ClaimController claims;
     private HttpCluster scene;
     private DelayableEngineConnection node;
 
     @BeforeEach
     void start(@TempDir Path root) throws Exception {
         scene = HttpCluster.alone(root);
+        claims = new ClaimController(
+                HttpLimits.defaults().serving(),
+                TimeSource.system(),
+                scene.nodes().get(0));
         node = new DelayableEngineConnection(scene.nodes().get(0));
         node.open("before");
         assertThat(node.acquire("before", LOCK)).isInstanceOf(Reply.Granted.class);

@@ -49,11 +49,7 @@ final class HttpCluster implements AutoCloseable {
 
     private static HttpEndpointContext node(ServerEngine server) {
         return new HttpEndpointContext(
-                ClientAuthenticator.open(server, AUDIT),
-                server::status,
-                () -> "locker_test_more 1\n",
-                TimeSource.system(),
-                0);
+                ClientAuthenticator.open(server, AUDIT), server, () -> "locker_test_more 1\n", TimeSource.system(), 0);
     }
 
     Nodes nodes() {

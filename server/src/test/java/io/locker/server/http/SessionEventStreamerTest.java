@@ -52,7 +52,10 @@ class SessionEventStreamerTest {
     private void watch(Supplier<EventStream> begin) throws Exception {
         node.there(() -> {
             Exchange exchange = new Exchange(node.loop(), "/", url -> null, answer::complete);
-            ClaimController claims = new ClaimController(HttpLimits.defaults().serving(), TimeSource.system());
+            ClaimController claims = new ClaimController(
+                    HttpLimits.defaults().serving(),
+                    TimeSource.system(),
+                    scene.nodes().get(0));
             new SessionController(claims).watch(exchange, node.connection(), session, begin);
             return exchange;
         });
