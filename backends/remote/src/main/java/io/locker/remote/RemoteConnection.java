@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One stream to one node, with the connection that it needs.
  *
- * <p>Whoever has something to send sends it, together with what others left meanwhile; while the connection takes
- * nothing, all of it waits, and goes out together. The listener is called by the thread of the connections only, and
- * never while the lock of what is to be sent is held.
+ * <p>Callers queue their calls, and the thread of the connections sends all that is queued in one message. So calls of
+ * several threads share a frame, an entry of the log and an answer. The listener is called by the thread of the
+ * connections only, and never while the lock of what is to be sent is held.
  */
 final class RemoteConnection implements ServiceConnection, ClientResponseObserver<Proto.Calls, Proto.Words> {
     /** Room for what a message has beside its one call. */
@@ -49,6 +49,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     private volatile @Nullable BackendUnavailableException over;
     private volatile long heardAt;
     private @Nullable ClientCallStreamObserver<Proto.Calls> stream;
+    private boolean flushScheduled;
     private boolean ended;
     private boolean toldEnd;
     private TimeSource.@Nullable Timer timer;
@@ -129,6 +130,11 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         if (!tooLarge.isEmpty()) {
             around.network().later(() -> tell(tooLarge));
         }
+        enqueue(written);
+    }
+
+    private void enqueue(List<Proto.Call> written) {
+        boolean first;
         boolean tooMuch;
         guard.lock();
         try {
@@ -136,7 +142,8 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
                 return;
             }
             outgoing.add(written);
-            flushGuarded();
+            first = !flushScheduled;
+            flushScheduled = true;
             tooMuch = outgoing.isTooMuch();
         } finally {
             guard.unlock();
@@ -146,12 +153,15 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
                     "Locker's server does not take what it is sent. address=" + node + " limit="
                             + OutgoingCallQueue.MOST_BYTES,
                     null));
+        } else if (first) {
+            around.network().later(this::flush);
         }
     }
 
     private void flush() {
         guard.lock();
         try {
+            flushScheduled = false;
             flushGuarded();
         } finally {
             guard.unlock();
@@ -272,6 +282,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     @Override
     public void close() {
         closed = true;
+        flush();
         boolean unused = stopStream();
         // What is being told just now is waited for.
         speaking.lock();

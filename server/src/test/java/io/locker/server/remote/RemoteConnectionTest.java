@@ -103,6 +103,37 @@ final class RemoteConnectionTest {
     }
 
     @Test
+    void callsThatQueueWhileItsThreadIsBusyShareAMessage() throws Exception {
+        CompletableFuture<Void> busy = new CompletableFuture<>();
+        CompletableFuture<Void> free = new CompletableFuture<>();
+        CompletableFuture<List<ServiceMessage>> answers = new CompletableFuture<>();
+        try (ServiceConnector service = open()) {
+            ServiceConnection connection = service.connect(new ServiceConnector.ServiceListener() {
+                @Override
+                public void heard(List<ServiceMessage> words) {
+                    if (busy.complete(null)) {
+                        free.join();
+                    } else {
+                        answers.complete(words);
+                    }
+                }
+
+                @Override
+                public void ended(BackendUnavailableException why) {
+                    answers.completeExceptionally(why);
+                }
+            });
+            connection.send(List.of(beat(1)));
+            Await.get(busy);
+            connection.send(List.of(beat(2)));
+            connection.send(List.of(beat(3)));
+            free.complete(null);
+
+            assertThat(Await.get(answers)).hasSize(2);
+        }
+    }
+
+    @Test
     void whatHappensIsHeardWithoutACall() {
         try (ServiceConnector service = open()) {
             ServiceConnection unused = service.connect(listener);
