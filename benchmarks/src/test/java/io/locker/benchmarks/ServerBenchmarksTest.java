@@ -34,6 +34,20 @@ class ServerBenchmarksTest {
     }
 
     @Test
+    void aColdStartIsMeasured() throws Exception {
+        assertThat(BenchmarkOutput.of(
+                        temp,
+                        "server",
+                        "--who=locker-api",
+                        "--nodes=1",
+                        "--parts=start",
+                        "--outstanding=2",
+                        "--rounds=2",
+                        "--millis=300"))
+                .contains("\"cold start, nodes 1, outstanding 2, locker-api\":[");
+    }
+
+    @Test
     void aCrowdOnOneNodeIsMeasured() throws Exception {
         assertThat(BenchmarkOutput.of(
                         temp,

@@ -133,7 +133,7 @@ public final class LockerServer implements AutoCloseable {
                 raft(config), beginning.position().index(), beginning.position().term(), beginning.image());
     }
 
-    private static long timeOfDay() {
+    static long timeOfDay() {
         return TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
     }
 

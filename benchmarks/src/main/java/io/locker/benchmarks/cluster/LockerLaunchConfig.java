@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A node of Locker's own server, with its defaults but for where it is.
@@ -20,6 +21,10 @@ import java.util.stream.IntStream;
  * @param javaOptions options for its JVM
  */
 record LockerLaunchConfig(Ports ports, int index, List<String> javaOptions) implements ServerLaunchConfig {
+    /** What the script {@code locker} gives a node. */
+    static final List<String> INLINING =
+            List.of("-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=80", "-XX:InlineSmallCode=800");
+
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     @Override
@@ -55,7 +60,9 @@ record LockerLaunchConfig(Ports ports, int index, List<String> javaOptions) impl
                                         + ports.clients().get(i) + "/"
                                         + ports.elections().get(i))
                                 .collect(Collectors.joining(",")));
-        return JavaNodeCommand.command(javaOptions, ServerMain.class.getName(), arguments);
+        List<String> options =
+                Stream.concat(INLINING.stream(), javaOptions.stream()).toList();
+        return JavaNodeCommand.command(options, ServerMain.class.getName(), arguments);
     }
 
     @Override

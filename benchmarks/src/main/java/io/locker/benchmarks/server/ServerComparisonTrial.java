@@ -20,7 +20,8 @@ import org.opentest4j.TestAbortedException;
 /**
  * Locker's own server beside etcd and ZooKeeper, on one node and on three, with the clients on the same machine.
  *
- * <p>All servers and clients stay up for the whole run, and take turns in short rounds.
+ * <p>Except in the part {@code start}, all servers and clients stay up for the whole run, and take turns in short
+ * rounds.
  */
 public final class ServerComparisonTrial implements Trial {
     private final List<ComparedClientKind> contestants;
@@ -84,6 +85,12 @@ public final class ServerComparisonTrial implements Trial {
         LogManager.getLogManager().reset();
         report.note(SystemDescription.disk(Path.of(System.getProperty("java.io.tmpdir"))));
         for (int count : nodes) {
+            if (parts.contains("start")) {
+                new ColdStartTrial(load, serverOptions, clientOptions).run(report, contestants, count);
+            }
+            if (parts.equals(List.of("start"))) {
+                continue;
+            }
             try (Contestants field = start(report, count)) {
                 if (parts.contains("load")) {
                     load.run(report, field);

@@ -4,8 +4,10 @@ import io.locker.api.LockException;
 import io.locker.server.LockerServer;
 import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
+import io.locker.server.WarmUp;
 import io.locker.server.http.HttpLimits;
 import io.locker.server.log.LogException;
+import io.locker.spi.TimeSource;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +26,8 @@ public final class ServerMain {
     static final int MISCONFIGURED = 78;
     /** Sooner than those who told it kill it. */
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(12);
+    /** Counted from the start of the program, which is to be ready within three seconds. */
+    private static final Duration WARM_UP_AWAITED = Duration.ofMillis(2_700);
 
     private static final System.Logger LOG = System.getLogger(ServerMain.class.getName());
 
@@ -53,6 +57,8 @@ public final class ServerMain {
         if (!words.isEmpty() && words.get(0).equals("restore")) {
             return RestoreCommand.run(words.subList(1, words.size()), environment, out);
         }
+        long readyBy = TimeSource.system().nanos() + WARM_UP_AWAITED.toNanos();
+        boolean warmUp;
         ServerConfig config;
         SecurityConfig security;
         HttpLimits httpLimits;
@@ -64,11 +70,17 @@ public final class ServerMain {
             config = reader.config();
             httpLimits = reader.httpLimits();
             security = new SecurityConfigReader(settings).security();
+            warmUp = settings.isOn(Setting.WARM_UP);
         } catch (SettingException e) {
             return end(MISCONFIGURED, e);
         }
         LOG.log(System.Logger.Level.INFO, "The node starts. node=" + config.self() + " data=" + config.data());
         try (LockerServer server = LockerServer.start(config, security, httpLimits)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server::close, STOPS_WITHIN), "locker-stop"));
+            if (warmUp) {
+                // The node serves meanwhile, and a warm-up that is late goes on beside it.
+                boolean unused = TimeSource.system().await(readyBy, WarmUp.start(TimeSource.system()));
+            }
             return serve(server, config, out);
         } catch (IllegalArgumentException e) {
             return end(MISCONFIGURED, e);
@@ -86,7 +98,6 @@ public final class ServerMain {
     }
 
     private static int serve(LockerServer server, ServerConfig config, PrintStream out) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server::close, STOPS_WITHIN), "locker-stop"));
         CompletableFuture<Void> told = server.ready().thenRun(() -> {
             out.println("ready " + config.self() + " data=" + config.data());
             out.flush();

@@ -61,6 +61,10 @@ enum Setting {
     HTTP_IDLE_TIMEOUT(
             "TIME", "2m", "How long an idle HTTP connection stays open. Set it above the idle timeout of a proxy."),
     INSECURE("true|false", "false", "Whether this node may listen beyond this machine without TLS and access control."),
+    WARM_UP(
+            "true|false",
+            "true",
+            "Whether the node warms its code up before it prints `ready`. It serves clients meanwhile."),
     LOG_FORMAT("text|json", "text", "How this node writes what happens, on its standard error.");
 
     private static final String VARIABLES = "LOCKER_SERVER_";

@@ -1,0 +1,87 @@
+package io.locker.server;
+
+import io.locker.server.log.LogException;
+import io.locker.server.log.LogStateMachine;
+import io.locker.server.log.LogStatus;
+import io.locker.server.log.ReplicatedLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/** A log that stores nothing, with one member that always leads. Like the real one, it applies on its own thread. */
+final class WarmUpLog implements ReplicatedLog {
+    static final String NODE = "warm-up";
+    private static final long TERM = 1;
+
+    private final LogStateMachine machine;
+    private final AtomicLong applied = new AtomicLong();
+    private final ExecutorService applier = Executors.newSingleThreadExecutor(task -> {
+        Thread thread = new Thread(task, "locker-warm-up-log");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    WarmUpLog(LogStateMachine machine) {
+        this.machine = machine;
+        applier.execute(() -> machine.becameLeader(TERM));
+    }
+
+    @Override
+    public void append(long term, byte[] entry, Consumer<AppendFailure> failed) {
+        try {
+            applier.execute(() -> machine.apply(applied.incrementAndGet(), entry));
+        } catch (RejectedExecutionException closed) {
+            failed.accept(AppendFailure.NOT_APPENDED);
+        }
+    }
+
+    @Override
+    public void confirmLeadership(Consumer<Boolean> done) {
+        done.accept(true);
+    }
+
+    @Override
+    public LogStatus status() {
+        LogStatus.Term term = new LogStatus.Term(TERM, Optional.of(NODE));
+        return new LogStatus(NODE, term, List.of(NODE), applied.get(), Optional.empty());
+    }
+
+    @Override
+    public CompletableFuture<Void> snapshot() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public CompletableFuture<Void> add(String address) {
+        return noOtherMember();
+    }
+
+    @Override
+    public CompletableFuture<Void> remove(String address) {
+        return noOtherMember();
+    }
+
+    @Override
+    public CompletableFuture<Void> transferTo(String address) {
+        return noOtherMember();
+    }
+
+    @Override
+    public CompletableFuture<Void> handOver() {
+        return noOtherMember();
+    }
+
+    private static CompletableFuture<Void> noOtherMember() {
+        return CompletableFuture.failedFuture(new LogException("The log of the warm-up has only one member.", null));
+    }
+
+    @Override
+    public void close() {
+        applier.shutdown();
+    }
+}
