@@ -149,6 +149,7 @@ final class SmallHeapTest {
                 assertThat(other.lock(last.name().value()).tryAcquire()).isEmpty();
             }
             assertThat(last.isValid()).isTrue();
+            closeAll(); // while the node runs, or each client may wait for it until its timeout
         }
     }
 
