@@ -41,6 +41,7 @@ final class Shell {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
+        builder.environment().put("LOCKER_SERVER_WARM_UP", "false"); // it would only cost the build time
         builder.environment().putAll(environment);
         Process process = builder.start();
         process.getOutputStream().close();
