@@ -55,11 +55,7 @@ final class AcquireAttempt {
 
     /** An attempt of the program. */
     AcquireAttempt(LockClient client, AcquireTarget what) {
-        this(
-                client,
-                what,
-                what.mayRecall(),
-                client.reporter().accepts());
+        this(client, what, what.mayRecall(), client.reporter().accepts());
         if (observed) {
             client.reporter().follow(this, what);
         }
@@ -242,7 +238,8 @@ final class AcquireAttempt {
 
     /**
      * A waiter finds out that the holder is dead when it looks again. Who has less patience than that tries once more
-     * before it leaves, because trying looks too; else many short waits would never get past a dead holder. A try also waits for the recall of a kept lock.
+     * before it leaves, because trying looks too; else many short waits would never get past a dead holder. A try also
+     * waits for the recall of a kept lock.
      */
     private boolean gaveUpBeforeItLooked() {
         long patience = what.options().waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);

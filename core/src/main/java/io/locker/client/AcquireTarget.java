@@ -1,9 +1,9 @@
 package io.locker.client;
 
-import io.locker.protocol.KeptGrant;
 import io.locker.api.AcquireOptions;
 import io.locker.api.LockName;
 import io.locker.api.Waiting;
+import io.locker.protocol.KeptGrant;
 import io.locker.protocol.LockOperation.WaitMode;
 import io.locker.statemachine.Demand;
 import java.time.Duration;
@@ -41,7 +41,10 @@ record AcquireTarget(LockName name, Demand demand, AcquireOptions options, WaitM
 
     /** Whether its time to wait may end before a kept lock has come back. */
     boolean waitsBriefly() {
-        return mayRecall() && options.waitAtMost().filter(longest -> longest.toNanos() < KeptGrant.IDLE).isPresent();
+        return mayRecall()
+                && options.waitAtMost()
+                        .filter(longest -> longest.toNanos() < KeptGrant.IDLE)
+                        .isPresent();
     }
 
     /** The same without waiting. */

@@ -1,10 +1,10 @@
 package io.locker.client;
 
-import io.locker.protocol.KeptGrant;
 import io.locker.api.DeadlockException;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
+import io.locker.protocol.KeptGrant;
 import io.locker.statemachine.ClaimOrigin;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +79,9 @@ final class KeptLockRecall {
         } catch (LockException | IllegalStateException unknown) {
             return Obstacle.HOLD_OR_WAITER; // the backend's last word stands
         }
-        List<LockInfo.Holder> holders = lock.holders().stream().filter(holder -> conflicts(holder.share())).toList();
+        List<LockInfo.Holder> holders = lock.holders().stream()
+                .filter(holder -> conflicts(holder.share()))
+                .toList();
         if (lock.waiters().stream().anyMatch(waiter -> conflicts(waiter.share()))
                 || !holders.stream().allMatch(KeptLockRecall::mayBeUnused)) {
             return Obstacle.HOLD_OR_WAITER;

@@ -1,7 +1,5 @@
 package io.locker.client;
 
-import io.locker.statemachine.ClaimOrigin;
-import io.locker.statemachine.Demand;
 import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedLock;
@@ -28,6 +26,8 @@ import io.locker.spi.PartitionedLog;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.ClaimId;
+import io.locker.statemachine.ClaimOrigin;
+import io.locker.statemachine.Demand;
 import io.locker.views.LockElection;
 import io.locker.views.OrderedMultiLock;
 import java.time.Duration;
@@ -357,9 +357,14 @@ public final class LockClient implements AutoCloseable {
      * the lock came back, which leaves nothing to break.
      */
     private boolean recall(LockName name) {
-        AcquireTarget briefly = new AcquireTarget(name, Demand.exclusive(), AcquireOptions.within(Duration.ofMillis(ClaimOrigin.RECALL_MILLIS)), LockOperation.WaitMode.QUEUE);
+        AcquireTarget briefly = new AcquireTarget(
+                name,
+                Demand.exclusive(),
+                AcquireOptions.within(Duration.ofMillis(ClaimOrigin.RECALL_MILLIS)),
+                LockOperation.WaitMode.QUEUE);
         try {
-            Optional<ClientHold> hold = AcquireAttempt.unobserved(this, briefly).start().join();
+            Optional<ClientHold> hold =
+                    AcquireAttempt.unobserved(this, briefly).start().join();
             hold.ifPresent(ClientHold::close);
             return hold.isPresent();
         } catch (LockException refused) {

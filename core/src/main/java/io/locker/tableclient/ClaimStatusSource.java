@@ -61,7 +61,8 @@ interface ClaimStatusSource {
         @Override
         public boolean mayBeKept(TableClaim claim) {
             return claim.names().stream()
-                    .anyMatch(name -> table.lock(name).filter(LockView::hasKeptGrant).isPresent());
+                    .anyMatch(name ->
+                            table.lock(name).filter(LockView::hasKeptGrant).isPresent());
         }
 
         @Override

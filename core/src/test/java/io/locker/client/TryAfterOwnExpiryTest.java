@@ -41,7 +41,8 @@ final class TryAfterOwnExpiryTest {
         StoreBackend store = (StoreBackend)
                 new MemoryBackendProvider().open(new OpenRequest(BackendUri.parse("memory:"), LEASE, withoutTimers));
         CompletableFuture<Boolean> tried = new CompletableFuture<>();
-        try (LockClient client = new LockClient(store, new LockClient.Settings(LEASE, LEASE, "test", withoutTimers))) {
+        try (LockClient client =
+                new LockClient(store, new LockClient.Settings(LEASE, LEASE, "test", withoutTimers, false))) {
             DistributedLock lock = client.lock(new LockName("orders"), LockMode.EXCLUSIVE);
             Hold old = lock.acquire();
             client.threads().heartbeat(tried::join);

@@ -120,8 +120,8 @@ public abstract class StoreFailoverContract {
     }
 
     private boolean work(String url, String who) throws InterruptedException {
-        try (Locker locker =
-                RetryingClientOpener.patiently(url, LockerOptions.defaults().withKeptLocks(false).withLease(LEASE))) {
+        try (Locker locker = RetryingClientOpener.patiently(
+                url, LockerOptions.defaults().withKeptLocks(false).withLease(LEASE))) {
             while (!ending) {
                 long asked = System.nanoTime();
                 try (Hold hold = locker.lock("contended").acquire(within(Await.SOON))) {

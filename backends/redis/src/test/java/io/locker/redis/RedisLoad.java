@@ -61,8 +61,12 @@ final class RedisLoad implements AutoCloseable {
         }
         for (int client = 0; client < CLIENTS; client++) {
             String holder = "client" + client;
-            Locker locker =
-                    Locker.open(uri, LockerOptions.defaults().withKeptLocks(false).withLease(lease).withHolder(holder));
+            Locker locker = Locker.open(
+                    uri,
+                    LockerOptions.defaults()
+                            .withKeptLocks(false)
+                            .withLease(lease)
+                            .withHolder(holder));
             lockers.add(locker);
             for (int thread = 0; thread < THREADS; thread++) {
                 String who = holder + "/" + thread;

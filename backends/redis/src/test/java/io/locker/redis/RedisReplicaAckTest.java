@@ -62,7 +62,8 @@ final class RedisReplicaAckTest {
     }
 
     private static LockerOptions holder(String name) {
-        return LockerOptions.defaults().withKeptLocks(false)
+        return LockerOptions.defaults()
+                .withKeptLocks(false)
                 .withHolder(name)
                 .withLease(Duration.ofSeconds(10))
                 .withRequestTimeout(Duration.ofSeconds(2));

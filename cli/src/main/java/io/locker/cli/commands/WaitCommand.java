@@ -1,9 +1,9 @@
 package io.locker.cli.commands;
 
-import io.locker.api.LockException;
-import io.locker.api.Hold;
 import io.locker.Locker;
 import io.locker.api.DistributedLock;
+import io.locker.api.Hold;
+import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
@@ -56,7 +56,8 @@ final class WaitCommand implements Callable<Integer> {
     /** Only a recall shows whether a kept lock is in use. */
     private static boolean isKeptUnused(DistributedLock lock, LockInfo info) {
         try {
-            return info.holders().get(0).isKept() && lock.tryAcquire().map(Hold::release).isPresent();
+            return info.holders().get(0).isKept()
+                    && lock.tryAcquire().map(Hold::release).isPresent();
         } catch (LockException unknown) {
             return false; // a user may only have the right to inspect
         }

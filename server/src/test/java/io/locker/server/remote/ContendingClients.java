@@ -1,10 +1,10 @@
 package io.locker.server.remote;
 
-import io.locker.api.AcquireOptions;
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
+import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.testkit.Await;

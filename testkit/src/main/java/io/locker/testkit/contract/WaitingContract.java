@@ -1,12 +1,12 @@
 package io.locker.testkit.contract;
 
-import io.locker.LockerOptions;
 import static io.locker.api.AcquireOptions.defaults;
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
@@ -337,8 +337,9 @@ abstract class WaitingContract extends ContractPart {
     void amongManyWhoAskAllTheTimeNobodyStarves() throws Exception {
         List<CompletableFuture<Integer>> busy = new ArrayList<>();
         // A head start on a kept lock would count thousands of turns for which nobody waited.
-LockerOptions plain = LockerOptions.defaults().withLease(ContractFixture.LONG_LEASE).withKeptLocks(false);
-List<Client> many = List.of(fixture().client(plain), fixture().client(plain));
+        LockerOptions plain =
+                LockerOptions.defaults().withLease(ContractFixture.LONG_LEASE).withKeptLocks(false);
+        List<Client> many = List.of(fixture().client(plain), fixture().client(plain));
         Client single = fixture().client("single");
         take(single).release();
         long end = System.nanoTime() + Duration.ofSeconds(3).toNanos();

@@ -60,7 +60,8 @@ public final class LockTaker implements AutoCloseable {
      */
     public static void main(String[] arguments) throws IOException {
         Duration lease = Duration.ofMillis(Long.parseLong(arguments[1]));
-        LockerOptions options = LockerOptions.defaults().withKeptLocks(false).withLease(lease).withHolder(arguments[2]);
+        LockerOptions options =
+                LockerOptions.defaults().withKeptLocks(false).withLease(lease).withHolder(arguments[2]);
         try (LockTaker taker = new LockTaker(RetryingClientOpener.patiently(arguments[0], options), arguments[2]);
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             taker.say("ready");

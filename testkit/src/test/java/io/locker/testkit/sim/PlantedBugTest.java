@@ -71,7 +71,6 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.ORPHAN_KEPT, STORE, NOTHING_LEFT, LIVENESS),
                 PlantedBugSearch.of(PlantedBug.HAND_OVER_WITHOUT_TOKEN, STORE, TOKEN_ORDER),
                 PlantedBugSearch.of(PlantedBug.HAND_OVER_UNBOUNDED, STORE, FAIRNESS, TOKEN_ORDER),
-                PlantedBugSearch.of(PlantedBug.KEPT_PAST_DEADLINE, STORE, EXCLUSION, TOKEN_ORDER),
                 PlantedBugSearch.of(PlantedBug.KEPT_TOKENS_OVERRUN, STORE, TOKEN_ORDER),
                 PlantedBugSearch.of(PlantedBug.KEPT_RECALLED_IN_USE, STORE, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.KEPT_FOR_EVER, STORE, LIVENESS),

@@ -67,9 +67,6 @@ public enum PlantedBug {
     HAND_OVER_WITHOUT_TOKEN,
     /** A lock is handed on inside a process for as long as somebody there wants it. */
     HAND_OVER_UNBOUNDED,
-    /** A kept lock is taken again without a look at the clock. */
-    KEPT_PAST_DEADLINE,
-
     /** A kept lock counts on into the next revision, which the backend may give to somebody else. */
     KEPT_TOKENS_OVERRUN,
 

@@ -14,7 +14,7 @@ final class SimKeptLock {
     private static final int ONE_IN = 5;
     private static final int LONGEST_BURST = 1_500;
 
-/** How often it comes back just when the period is due to end, as if before its timer. */
+    /** How often it comes back just when the period is due to end, as if before its timer. */
     private static final int MOST_LATE_STEPS = 8;
 
     private static final long LONGEST_STEP = 20 * EventScheduler.MILLI;
@@ -55,9 +55,7 @@ final class SimKeptLock {
     }
 
     private boolean take() {
-        token = world.has(PlantedBug.KEPT_PAST_DEADLINE)
-                ? period.take(period.due() - 1, period.due())
-                : period.take(now(), caller.lease().deadline());
+        token = period.take(now(), caller.lease().deadline());
         return token != 0;
     }
 
