@@ -36,8 +36,10 @@ final class IncrementProcess {
     static final MergeOptions<Long, Long> NUMBERS = MergeOptions.of(NUMBER, NUMBER);
 
     /** On a busy machine too, no hold is lost and no connection is given up. */
-    private static final LockerOptions PATIENT =
-            LockerOptions.defaults().withLease(Duration.ofSeconds(20)).withRequestTimeout(Duration.ofSeconds(15));
+    private static final LockerOptions PATIENT = LockerOptions.defaults()
+            .withKeptLocks(false)
+            .withLease(Duration.ofSeconds(20))
+            .withRequestTimeout(Duration.ofSeconds(15));
 
     /** One addition. */
     private interface Increment {
