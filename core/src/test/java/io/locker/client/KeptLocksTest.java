@@ -161,7 +161,7 @@ class KeptLocksTest {
             assertThat(tried.get()).isEmpty();
             assertThat(hold.isValid()).isTrue();
         }
-        assertThat(isFree()).isTrue();
+        await(this::isFree); // the release may first grant to the try, whose withdrawal it has not seen
     }
 
     @Test
