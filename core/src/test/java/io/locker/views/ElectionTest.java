@@ -57,7 +57,8 @@ class ElectionTest {
         LeadershipEnd end = told.get(20, TimeUnit.SECONDS);
         assertThat(end.reason()).isEqualTo(Reason.LOST);
         assertThat(end.loss()).get().satisfies(loss -> {
-            assertThat(loss.reason()).isEqualTo(Loss.Reason.BACKEND_DOWN);
+            // If the clock jumps before the thread of the heartbeats has run, the client has seen a pause.
+            assertThat(loss.reason()).isIn(Loss.Reason.BACKEND_DOWN, Loss.Reason.PAUSED);
             assertThat(loss.token()).isEqualTo(leadership.token());
         });
         assertThat(candidate.leadership()).isEmpty();
