@@ -108,7 +108,7 @@ final class DataDirectoryTest {
         try (LockerServer server = LockerServer.start(config)) {
             Await.until(
                     "it says for what it waits",
-                    () -> server.status().log().waitsFor().isPresent());
+                    () -> server.status().log().waitsFor().orElse("").contains("missing="));
             HttpResponse<String> ready = get(self, "/readyz");
             assertThat(ready.statusCode()).isEqualTo(503);
             assertThat(ready.body()).contains("do not answer. missing=" + missing.peer());

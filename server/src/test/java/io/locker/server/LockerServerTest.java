@@ -9,7 +9,6 @@ import io.locker.testkit.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +26,7 @@ class LockerServerTest {
     @Test
     void servesAloneWithNothingElseSaid() throws Exception {
         try (LockerServer server = LockerServer.start(ServerConfig.alone(root, freeAddress()))) {
-            Await.get(server.ready(), Duration.ofSeconds(5));
+            Await.get(server.ready());
             assertThat(server.status().serves()).isTrue();
         }
     }
@@ -36,10 +35,10 @@ class LockerServerTest {
     void refusesALogThatIsDamagedInTheMiddle() throws Exception {
         ServerConfig config = ServerConfig.alone(root, freeAddress());
         try (LockerServer server = LockerServer.start(config)) {
-            Await.get(server.ready(), Duration.ofSeconds(5));
+            Await.get(server.ready());
         }
         try (LockerServer server = LockerServer.start(config)) {
-            Await.get(server.ready(), Duration.ofSeconds(5));
+            Await.get(server.ready());
         }
         damage(root.resolve("log"));
         assertThatThrownBy(() -> LockerServer.start(config)).isInstanceOf(LogException.class);

@@ -75,6 +75,7 @@ class ClusterTest {
             NodeTestClient line = line();
             line.open("s", LONG);
             long token = token(line.execute(acquire("s", 1, "a")));
+            nodes.awaitAllReady();
             int next = nodes.follower();
             nodes.log(nodes.leader()).transferTo(nodes.address(next)).join();
             Await.until(

@@ -85,7 +85,7 @@ class CrowdTest {
         }
         for (int i = 0; i < count; i++) {
             ServiceMessage.Response answer = lineOf(session.applyAsInt(i)).await(ids.get(i));
-            replies.add(((ServiceMessage.CommandExecuted) answer).reply());
+            replies.add(((ServiceMessage.CommandExecuted) NodeTestClient.successful(answer)).reply());
         }
         return replies;
     }
@@ -245,6 +245,8 @@ class CrowdTest {
             Duration lease = Duration.ofSeconds(5);
             long sent = System.nanoTime();
             open(SESSIONS, lease.toMillis());
+            // The log counts an entry after its answer has gone out, but before it confirms a heartbeat.
+            lineOf(0).execute(new Command.Heartbeat(id(0)));
             long written = nodes.get(0).status().log().applied();
             for (int round = 0; round < 5; round++) {
                 Await.letPass(Duration.ofMillis(1_300));

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -116,14 +117,15 @@ public final class InProcessService implements ServiceConnector {
         }
 
         private void deliver(Runnable what) {
-            if (network.isShutdown()) {
-                return;
+            try {
+                network.execute(() -> {
+                    if (!over.get()) {
+                        what.run();
+                    }
+                });
+            } catch (RejectedExecutionException e) {
+                // The client has closed, which must not fail the thread of the node.
             }
-            network.execute(() -> {
-                if (!over.get()) {
-                    what.run();
-                }
-            });
         }
 
         @Override

@@ -57,6 +57,11 @@ final class LostDiskTest {
         }
     }
 
+    private void startCluster() {
+        start(0, 1, 2);
+        nodes.awaitAllReady();
+    }
+
     private NodeTestClient line() {
         return new NodeTestClient(nodes.get(nodes.leader()));
     }
@@ -108,7 +113,7 @@ final class LostDiskTest {
 
     /** All nodes have the first entries, and then the last one misses what the others have. */
     private long grantWithoutTheLastNode() {
-        start(0, 1, 2);
+        startCluster();
         grant("s", "before");
         nodes.kill(2);
         return grant("t", "a");
@@ -142,7 +147,7 @@ final class LostDiskTest {
 
     @Test
     void aNodeThatLostItsDiskIsTakenInAgainByItselfAndCounts() throws IOException {
-        start(0, 1, 2);
+        startCluster();
         long token = grant("s", "a");
         nodes.kill(LOST);
         delete(nodes.directory(LOST));
@@ -185,7 +190,7 @@ final class LostDiskTest {
 
     @Test
     void aCopyOfADirectoryIsNotTakenForIt() throws IOException {
-        start(0, 1, 2);
+        startCluster();
         grant("s", "a");
         nodes.kill(LOST);
         Path aside = root.resolve("aside");
@@ -200,7 +205,7 @@ final class LostDiskTest {
 
     @Test
     void aDirectoryOfWhichAPartIsMissingIsRefused() throws IOException {
-        start(0, 1, 2);
+        startCluster();
         grant("s", "a");
         for (String part : List.of("log", "vote")) {
             nodes.kill(LOST);
@@ -216,7 +221,7 @@ final class LostDiskTest {
 
     @Test
     void aDirectoryOfAnEarlierVersionIsTakenAsItIs() throws IOException {
-        start(0, 1, 2);
+        startCluster();
         long token = grant("s", "a");
         for (int node = 0; node < 3; node++) {
             nodes.kill(node);

@@ -99,7 +99,7 @@ final class NodeTestClient implements MessageSink, AutoCloseable {
     }
 
     Reply execute(Command command) {
-        ServiceMessage.Response answer = await(begin(command));
+        ServiceMessage.Response answer = successful(await(begin(command)));
         assertThat(answer).isInstanceOf(ServiceMessage.CommandExecuted.class);
         return ((ServiceMessage.CommandExecuted) answer).reply();
     }
@@ -111,7 +111,15 @@ final class NodeTestClient implements MessageSink, AutoCloseable {
     }
 
     ServiceMessage.SessionResumed resume(String session) {
-        return (ServiceMessage.SessionResumed) call(id -> new ServiceCall.ResumeSession(id, session));
+        return (ServiceMessage.SessionResumed) successful(call(id -> new ServiceCall.ResumeSession(id, session)));
+    }
+
+    /** Throws why a call failed, so that the build can tell a timeout from a wrong answer. */
+    static ServiceMessage.Response successful(ServiceMessage.Response answer) {
+        if (answer instanceof ServiceMessage.Failed failed) {
+            throw failed.why();
+        }
+        return answer;
     }
 
     Reply open(String session, long leaseMillis) {

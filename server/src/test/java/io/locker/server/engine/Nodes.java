@@ -12,7 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Nodes of one cluster in this process, each with a port and a directory of its own. */
@@ -22,7 +23,7 @@ public final class Nodes implements AutoCloseable {
 
     private final Path root;
     private final List<String> addresses = new ArrayList<>();
-    private final Map<Integer, ServerEngine> running = new TreeMap<>();
+    private final Map<Integer, ServerEngine> running = new ConcurrentSkipListMap<>();
     private final int founders;
     private ServerLimits limits = ServerLimits.defaults();
     private final AtomicLong aheadMillis = new AtomicLong();
@@ -148,8 +149,19 @@ public final class Nodes implements AutoCloseable {
      * @return which one
      */
     public int leader() {
-        Await.until("a node serves", () -> serving().isPresent());
-        return serving().orElseThrow();
+        AtomicInteger leader = new AtomicInteger(-1);
+        Await.until("a node serves", () -> {
+            serving().ifPresent(leader::set);
+            return leader.get() >= 0;
+        });
+        return leader.get();
+    }
+
+    /** Waits until all nodes that run know a leader: a majority may serve before the last node takes part. */
+    void awaitAllReady() {
+        Await.until(
+                "each node knows the leader",
+                () -> all().stream().allMatch(node -> node.status().isReady()));
     }
 
     Optional<Integer> serving() {

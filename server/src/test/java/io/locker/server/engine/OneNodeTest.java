@@ -54,6 +54,14 @@ class OneNodeTest {
         return new NodeTestClient(nodes.get(nodes.leader()));
     }
 
+    /** A claim queues behind a short hold, unless it came so late that the hold may have ended. */
+    private static void assertQueued(Reply reply, long holdAskedAt, Duration holdLasts) {
+        if (reply instanceof Reply.Granted) {
+            Await.withinLease(holdAskedAt, holdLasts, "from a short hold to the next claim");
+        }
+        assertThat(reply).isInstanceOf(Reply.Queued.class);
+    }
+
     @Nested
     class Serving {
         @Test
@@ -148,12 +156,13 @@ class OneNodeTest {
         void endOnceTheyAreSilentForTheirLease() {
             NodeTestClient dead = line();
             NodeTestClient next = line();
-            dead.open("dead", 400);
             next.open("next", LONG);
-            dead.execute(acquire("dead", 1, "a"));
-            next.execute(acquire("next", 1, "a"));
+            long opened = System.nanoTime();
+            dead.begin(new Command.OpenSession("dead", "tests", 400_000));
+            dead.begin(acquire("dead", 1, "a"));
+            assertQueued(next.execute(acquire("next", 1, "a")), opened, Duration.ofMillis(400));
             Await.until("the next holds", () -> next.events().stream().anyMatch(Event.Granted.class::isInstance));
-            assertThat(dead.events()).contains(new Event.SessionEnded("dead", true));
+            Await.until("the silent one is told", () -> dead.events().contains(new Event.SessionEnded("dead", true)));
             assertThat(dead.execute(new Command.Heartbeat("dead"))).isEqualTo(Reply.UNKNOWN);
         }
 
@@ -163,6 +172,8 @@ class OneNodeTest {
             Duration lease = Duration.ofSeconds(2);
             long sent = System.nanoTime();
             line.open("s", lease.toMillis());
+            // The log counts an entry after its answer has gone out, but before it confirms a heartbeat.
+            line.execute(new Command.Heartbeat("s"));
             long before = nodes.get(0).status().log().applied();
             for (int i = 0; i < 20; i++) {
                 Await.letPass(Duration.ofMillis(150));
@@ -184,10 +195,11 @@ class OneNodeTest {
         void endsAHoldThatLingers() {
             NodeTestClient line = line();
             line.open("s", LONG);
-            line.execute(acquire("s", 1, "a"));
-            line.execute(new Command.Release(
+            long asked = System.nanoTime();
+            line.begin(acquire("s", 1, "a"));
+            line.begin(new Command.Release(
                     new Command.RequestId("s", 2, 0), new io.locker.statemachine.ClaimId("s", 1), 300_000));
-            assertThat(line.execute(acquire("s", 3, "a"))).isInstanceOf(Reply.Queued.class);
+            assertQueued(line.execute(acquire("s", 3, "a")), asked, Duration.ofMillis(300));
             Await.until("the claim is granted", () -> line.events().stream().anyMatch(Event.Granted.class::isInstance));
         }
     }

@@ -325,7 +325,7 @@ final class GrpcEndpointTest {
             long begin = System.nanoTime();
             endpoint.stop(Duration.ofSeconds(10), Optional.of("other:7420"));
 
-            assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(5));
+            Await.inTime(begin, Duration.ofSeconds(5), "stopping the node");
             assertThat(client.status().getDescription()).isEqualTo("This node stops.");
             assertThat(leader(Await.get(client.failure))).isEqualTo("other:7420");
         }

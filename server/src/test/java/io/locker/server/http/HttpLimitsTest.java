@@ -28,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,19 +35,27 @@ import org.junit.jupiter.api.io.TempDir;
 /** One client cannot hurt others. */
 @Timeout(180)
 class HttpLimitsTest {
-    private static final HttpLimits SHORT = HttpLimits.defaults()
-            .with(new HttpLimits.Counts(20, 4, 2, 10))
-            .with(new HttpLimits.Patience(
-                    Duration.ofMillis(400), Duration.ofMillis(800), Duration.ofMillis(500), 64 << 10));
+    /** For a timeout that a test is not about: longer than the test waits for anything. */
+    private static final Duration NEVER = Duration.ofMinutes(5);
 
     private static final HttpClients.Answer NO_ANSWER =
             new HttpClients.Answer(0, HttpHeaders.of(Map.of(), (name, value) -> true), "");
 
+    @TempDir
+    Path root;
+
+    @SuppressWarnings("NullAway.Init") // each test starts it
     private HttpCluster scene;
 
-    @BeforeEach
-    void start(@TempDir Path root) {
-        scene = new HttpCluster(root, 1, SHORT);
+    private void start() {
+        start(NEVER, NEVER);
+    }
+
+    private void start(Duration requestTimeout, Duration idleTimeout) {
+        HttpLimits limits = HttpLimits.defaults()
+                .with(new HttpLimits.Counts(20, 4, 2, 10))
+                .with(new HttpLimits.Patience(requestTimeout, idleTimeout, Duration.ofMillis(500), 64 << 10));
+        scene = new HttpCluster(root, 1, limits);
     }
 
     @AfterEach
@@ -61,12 +68,27 @@ class HttpLimitsTest {
     }
 
     private void serves() {
-        Client client = scene.client();
-        client.release("served", client.acquire("served", "")).with(200);
+        String session = post("/v1/locks/served/acquire", "{}").with(200).text("session");
+        post("/v1/locks/served/release", "{\"session\":\"" + session + "\"}").with(200);
+    }
+
+    /** Asks again while there is no room for a connection, or a short timeout hits this client too. */
+    private HttpClients.Answer post(String path, String json) {
+        HttpClients.Answer[] answer = {NO_ANSWER};
+        Await.until("the node takes a request", () -> {
+            try {
+                answer[0] = scene.client().post(path, json);
+                return answer[0].status() != 408;
+            } catch (UncheckedIOException e) {
+                return false;
+            }
+        });
+        return answer[0];
     }
 
     @Test
     void whoSendsSlowlyIsCutOff() throws Exception {
+        start(Duration.ofMillis(400), NEVER);
         try (RawConnection head = connect();
                 RawConnection body = connect()) {
             head.write("GET /v1/loc");
@@ -91,6 +113,7 @@ class HttpLimitsTest {
 
     @Test
     void whoSendsNothingIsCutOff() throws Exception {
+        start(NEVER, Duration.ofMillis(800));
         try (RawConnection silent = connect();
                 RawConnection after = connect()) {
             after.get("/healthz");
@@ -103,6 +126,7 @@ class HttpLimitsTest {
 
     @Test
     void tooManyConnectionsAreClosedAtOnce() throws Exception {
+        start();
         List<RawConnection> many = new ArrayList<>();
         try {
             for (int i = 0; i < 20; i++) {
@@ -120,18 +144,12 @@ class HttpLimitsTest {
                 each.close();
             }
         }
-        Await.until("there is room again", () -> {
-            try {
-                serves();
-                return true;
-            } catch (UncheckedIOException e) {
-                return false;
-            }
-        });
+        serves();
     }
 
     @Test
     void pipelinedRequestsAreAnsweredInOrder() throws Exception {
+        start();
         StringBuilder many = new StringBuilder();
         for (int i = 0; i < 30; i++) {
             many.append("GET /v1/locks/in-order-").append(i).append(" HTTP/1.1\r\nHost: test\r\n\r\n");
@@ -150,6 +168,7 @@ class HttpLimitsTest {
 
     @Test
     void whoDoesNotReadAnswersIsCutOff() throws Exception {
+        start();
         try (RawConnection raw = connect()) {
             String many = "GET /openapi.json HTTP/1.1\r\nHost: test\r\n\r\n".repeat(50);
             Await.until("it is cut off", () -> {
@@ -166,6 +185,7 @@ class HttpLimitsTest {
 
     @Test
     void whoDoesNotReadEventsIsCutOff() throws Exception {
+        start();
         String session = scene.client()
                 .post("/v1/sessions", "{\"ttl\":\"1h\"}")
                 .with(201)
@@ -182,6 +202,7 @@ class HttpLimitsTest {
 
     @Test
     void streamsAreBounded() throws Exception {
+        start();
         try (RawConnection one = connect();
                 RawConnection two = connect();
                 RawConnection three = connect()) {
@@ -196,6 +217,7 @@ class HttpLimitsTest {
 
     @Test
     void streamsOfSessionsAreBounded() throws Exception {
+        start();
         String session = scene.client().post("/v1/sessions", "{}").with(201).text("session");
         String events = "/v1/sessions/" + session + "/events";
         try (RawConnection one = connect();
@@ -214,6 +236,7 @@ class HttpLimitsTest {
 
     @Test
     void aFloodIsAnswered() throws Exception {
+        start(NEVER, Duration.ofMillis(800));
         Client client = scene.client();
         List<CompletableFuture<HttpClients.Answer>> flood = new ArrayList<>();
         for (int i = 0; i < 15; i++) {
@@ -229,14 +252,7 @@ class HttpLimitsTest {
             answered += status == 0 ? 0 : 1;
         }
         assertThat(answered).isPositive();
-        Await.until("it is served as before", () -> {
-            try {
-                serves();
-                return true;
-            } catch (UncheckedIOException e) {
-                return false;
-            }
-        });
+        serves();
     }
 
     private int metric(String name) {

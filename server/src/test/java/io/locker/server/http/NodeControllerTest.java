@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,11 +21,11 @@ class NodeControllerTest {
     @TempDir
     Path root;
 
+    @SuppressWarnings("NullAway.Init") // each test starts it
     private HttpCluster scene;
 
-    @BeforeEach
-    void start() {
-        scene = new HttpCluster(root, 3, HttpLimits.defaults());
+    private void start(int nodes) {
+        scene = new HttpCluster(root, nodes, HttpLimits.defaults());
     }
 
     @AfterEach
@@ -36,6 +35,7 @@ class NodeControllerTest {
 
     @Test
     void theClusterIsShownByEachNode() {
+        start(3);
         int leader = scene.nodes().leader();
         for (int node = 0; node < 3; node++) {
             int each = node;
@@ -45,7 +45,7 @@ class NodeControllerTest {
                             .get("/v1/cluster")
                             .with(200)
                             .json()
-                            .has("leader"));
+                            .has(each == leader ? "leader" : "leaderUrl"));
             JsonNode cluster = scene.clientOf(node).get("/v1/cluster").json();
             assertThat(cluster.path("serves").asBoolean()).isEqualTo(node == leader);
             assertThat(cluster.path("leaderUrl").asText()).isEqualTo(node == leader ? "" : scene.url(leader));
@@ -57,6 +57,7 @@ class NodeControllerTest {
 
     @Test
     void healthChecksMayAskByHead() {
+        start(1);
         Client client = scene.client();
         for (String path : List.of("/healthz", "/livez", "/readyz", "/metrics", "/v1/locks/a", "/v1/locks/a/events")) {
             Answer head = client.head(path).with(200);
@@ -70,6 +71,7 @@ class NodeControllerTest {
 
     @Test
     void metricsAreWellFormed() {
+        start(1);
         Client client = scene.client();
         client.acquire("a", "");
         client.post("/v1/locks/a/acquire", "").problem(409, "busy");
@@ -85,6 +87,7 @@ class NodeControllerTest {
 
     @Test
     void whoDoesNotLeadNamesTheLeader() {
+        start(3);
         int follower = scene.nodes().follower();
         String leader = scene.url(scene.nodes().leader());
         Client client = scene.clientOf(follower);
@@ -98,6 +101,7 @@ class NodeControllerTest {
 
     @Test
     void aHoldLivesThroughAChangeOfTheLeader() throws Exception {
+        start(3);
         int first = scene.nodes().leader();
         Client before = scene.client();
         Answer held = before.acquire("a", "\"ttl\":\"30s\",\"requestId\":\"one\"");

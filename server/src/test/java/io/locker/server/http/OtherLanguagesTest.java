@@ -67,7 +67,7 @@ class OtherLanguagesTest {
         String node = ScriptProcess.node();
         Programs.need("curl", "curl");
         try (InProcessService service = new InProcessService(scene.nodes()::all);
-                Locker locker = Locker.using(service, LockerOptions.defaults());
+                Locker locker = Locker.using(service, LockerOptions.defaults().withLease(Duration.ofSeconds(30)));
                 ScriptProcess script = worker(node, "worker.mjs", LOCK, "node");
                 ScriptProcess curl = worker("/bin/bash", "worker.sh", ESCAPED, "curl")) {
             for (int i = 0; i < ROUNDS; i++) {

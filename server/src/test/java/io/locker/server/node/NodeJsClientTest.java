@@ -107,6 +107,15 @@ class NodeJsClientTest {
                 .substring("held ".length()));
     }
 
+    /** A program waits only a second for the end of its session. Its lease of 15 s outlasts this wait. */
+    private void awaitLeftovers(String... expected) {
+        List<String> left = List.of(expected);
+        Await.until(
+                Duration.ofSeconds(5),
+                "the table has only " + left,
+                () -> cluster.leftovers().equals(left));
+    }
+
     private static void givesBack(ScriptProcess keeper) {
         keeper.say("give it back");
         keeper.awaitSuccess(Duration.ofSeconds(20));
@@ -132,7 +141,7 @@ class NodeJsClientTest {
             assertThat(MutualExclusion.withoutOverlap(accesses)).isEmpty();
             assertThat(MutualExclusion.atResource(accesses)).isEmpty();
         }
-        assertThat(cluster.leftovers()).containsExactly("sessions 1");
+        awaitLeftovers("sessions 1");
     }
 
     private ScriptProcess turns(FencedRegisterServer resource, String who) {
@@ -158,7 +167,7 @@ class NodeJsClientTest {
         } finally {
             job.destroyForcibly();
         }
-        assertThat(cluster.leftovers()).isEmpty();
+        awaitLeftovers();
     }
 
     private static boolean isHeld(LockInfo lock, long token) {

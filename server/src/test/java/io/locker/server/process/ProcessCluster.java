@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -118,8 +119,12 @@ final class ProcessCluster implements AutoCloseable {
 
     /** The node that serves, once there is one. */
     int leader() {
-        Await.until("a node serves", () -> serving().isPresent());
-        return serving().orElseThrow();
+        AtomicInteger leader = new AtomicInteger(-1);
+        Await.until("a node serves", () -> {
+            serving().ifPresent(leader::set);
+            return leader.get() >= 0;
+        });
+        return leader.get();
     }
 
     /** A node that does not serve. */

@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,10 @@ public final class ScriptProcess implements AutoCloseable {
                 if (in == null) {
                     throw new IllegalStateException("There is no such script. name=" + script);
                 }
-                Files.copy(in, file, StandardCopyOption.REPLACE_EXISTING);
+                // Another program may be reading the copy that is there.
+                if (Files.notExists(file)) {
+                    Files.copy(in, file);
+                }
             }
             output = Files.createTempFile(directory, script, ".out");
             List<String> command = new ArrayList<>(List.of(interpreter, file.toString()));

@@ -10,6 +10,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.remote.ClusterAdminClient;
 import io.locker.remote.ClusterAdminClient.View;
+import io.locker.testkit.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,9 +36,11 @@ final class HttpPortTest {
                 Locker locker = Locker.open(cluster.httpUri(), patient);
                 ClusterAdminClient nodes = ClusterAdminClient.open(cluster.httpUri(), Duration.ofSeconds(5))) {
             Hold hold = locker.lock("a").acquire();
-            assertThat(nodes.status())
-                    .allMatch(node -> node.view().isPresent())
-                    .anyMatch(node -> node.view().map(View::serves).orElse(false));
+            assertThat(nodes.status()).allMatch(node -> node.view().isPresent());
+            Await.until(
+                    "a node says that it serves",
+                    () -> nodes.status().stream()
+                            .anyMatch(node -> node.view().map(View::serves).orElse(false)));
             nodes.transfer("");
             assertThat(locker.lock("b").acquire().token()).isGreaterThan(hold.token());
             cluster.stop(cluster.leader());

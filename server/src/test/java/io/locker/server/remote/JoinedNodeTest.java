@@ -9,7 +9,6 @@ import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
 import io.locker.testkit.Await;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -28,6 +27,7 @@ final class JoinedNodeTest {
 
     private final NodeAddress first = TestCluster.freeAddress();
     private final NodeAddress joined = TestCluster.freeAddress();
+    private final HttpClient http = HttpClient.newHttpClient();
 
     @TempDir
     private Path root;
@@ -47,16 +47,17 @@ final class JoinedNodeTest {
 
                 assertThat(locker.lock("b").acquire().token()).isGreaterThan(hold.token());
                 assertThat(hold.isValid()).isTrue();
-                assertThat(cluster(first)).contains("\"leaderUrl\":\"http://" + joined.http() + "\"");
+                String leaderUrl = "\"leaderUrl\":\"http://" + joined.http() + "\"";
+                Await.until("the first node says " + leaderUrl, () -> cluster(first).contains(leaderUrl));
             }
         }
     }
 
-    private static String cluster(NodeAddress node) throws IOException, InterruptedException {
+    private String cluster(NodeAddress node) {
         HttpRequest question = HttpRequest.newBuilder(URI.create("http://" + node.http() + "/v1/cluster"))
                 .build();
-        return HttpClient.newHttpClient()
-                .send(question, HttpResponse.BodyHandlers.ofString())
+        return http.sendAsync(question, HttpResponse.BodyHandlers.ofString())
+                .join()
                 .body();
     }
 }

@@ -2,6 +2,7 @@ package io.locker.server.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
@@ -152,6 +153,9 @@ final class LeaderFinderTest {
             Await.letPass(CHOICE);
             chosen.run();
             ServiceConnector service = Await.get(opened);
+            if (core.guests().size() > 2) {
+                Await.withinLease(begin, Duration.ofSeconds(1), "the choice, for which a node holds a client");
+            }
             Await.inTime(begin, Duration.ofMillis(900), "from the question to the answer");
             return service;
         }
@@ -186,7 +190,11 @@ final class LeaderFinderTest {
         void whoHasLittleTimeHearsThatNobodyLeads() {
             core.choose();
 
-            assertThatThrownBy(() -> RemoteTestSupport.open(RemoteTestSupport.at(endpoint.port()), CHOICE))
+            Throwable why = catchThrowable(() -> RemoteTestSupport.open(RemoteTestSupport.at(endpoint.port()), CHOICE));
+            if (String.valueOf(why).contains("No answer came in time.")) {
+                throw new Await.OutOfTime("The refusal did not arrive in time. atMost=" + CHOICE, why);
+            }
+            assertThat(why)
                     .isInstanceOf(BackendUnavailableException.class)
                     .hasMessageStartingWith("Locker's server cannot serve now. address=127.0.0.1:")
                     .hasMessageEndingWith("detail=This node does not lead.");

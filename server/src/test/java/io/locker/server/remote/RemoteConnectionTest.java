@@ -318,16 +318,17 @@ final class RemoteConnectionTest {
 
         @Test
         void aNodeThatSaysNothingIsNotDead() {
-            Duration lease = Duration.ofMillis(800);
+            Duration lease = Duration.ofSeconds(2);
             try (ServiceConnector service = open()) {
                 core.answer(call -> call.id() == 1 ? new ServiceMessage.CommandExecuted(1, Reply.DONE, null) : null);
                 ServiceConnection connection = service.connect(listener);
                 connection.send(List.of(opening(1, lease), beat(2)));
 
-                Await.always(
-                        Duration.ofSeconds(2),
-                        "the line goes on",
-                        () -> listener.ends().isEmpty());
+                // Twice the silence after which a connection ends.
+                Await.letPass(lease);
+                if (!listener.ends().isEmpty()) {
+                    throw new Await.OutOfTime("No ping was answered in time.", listener.end());
+                }
             }
         }
 

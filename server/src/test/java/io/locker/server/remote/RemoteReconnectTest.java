@@ -53,7 +53,8 @@ final class RemoteReconnectTest {
 
     private static Locker open(int port, Duration lease) {
         LockerOptions options = new LockerOptions(lease, RemoteTestSupport.TIMEOUT, "test", TimeSource.system());
-        return Locker.open(RemoteTestSupport.at(port), options);
+        // A kept lock would send nothing over the connection.
+        return Locker.open(RemoteTestSupport.at(port), options.withKeptLocks(false));
     }
 
     @Test
@@ -103,9 +104,14 @@ final class RemoteReconnectTest {
             Await.until("the server gives it up", () -> cluster.table().locks() == 0);
             proxy.cut();
             proxy.thaw();
+            long asked = System.nanoTime();
             Hold next = acquire(locker);
             assertThat(next.token().value()).isGreaterThan(hold.token().value());
-            assertThat(next.release()).isEqualTo(Release.RELEASED);
+            Release release = next.release();
+            if (release != Release.RELEASED) {
+                Await.withinLease(asked, Duration.ofMillis(600), "a hold, in what a heartbeat leaves of the lease");
+            }
+            assertThat(release).isEqualTo(Release.RELEASED);
         }
     }
 

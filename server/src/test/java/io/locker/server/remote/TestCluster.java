@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -76,8 +77,12 @@ public final class TestCluster implements AutoCloseable {
 
     /** The node that serves, once there is one. */
     public int leader() {
-        Await.until("a node serves", () -> serving().isPresent());
-        return serving().orElseThrow();
+        AtomicInteger leader = new AtomicInteger(-1);
+        Await.until("a node serves", () -> {
+            serving().ifPresent(leader::set);
+            return leader.get() >= 0;
+        });
+        return leader.get();
     }
 
     private Optional<Integer> serving() {

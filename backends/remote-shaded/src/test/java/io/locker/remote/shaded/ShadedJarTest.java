@@ -65,6 +65,8 @@ final class ShadedJarTest {
             Process program = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
+                            "-XX:TieredStopAtLevel=1",
+                            "-XX:+UseSerialGC",
                             "-cp",
                             classPath(rest),
                             AcquireOnceProgram.class.getName(),
