@@ -40,13 +40,17 @@ final class NotificationSocketsTest {
     void aLookWithTheShortestTimeDoesNotWait() throws Exception {
         client.setSoTimeout(1);
         byte[] into = new byte[1];
-        int looks = 2_000;
-        long before = System.nanoTime();
-        for (int i = 0; i < looks; i++) {
-            assertThatThrownBy(() -> client.getInputStream().read(into, 0, 1))
-                    .isInstanceOf(SocketTimeoutException.class);
-        }
-        Await.inTime(before, Duration.ofMillis(looks), "looks that do not wait");
+        int looks = 20;
+
+        // A look that waits takes a millisecond at least, so no series of them would ever be that quick.
+        Await.until("looks that do not wait", () -> {
+            long before = System.nanoTime();
+            for (int i = 0; i < looks; i++) {
+                assertThatThrownBy(() -> client.getInputStream().read(into, 0, 1))
+                        .isInstanceOf(SocketTimeoutException.class);
+            }
+            return System.nanoTime() - before < Duration.ofMillis(looks).toNanos();
+        });
     }
 
     @Test

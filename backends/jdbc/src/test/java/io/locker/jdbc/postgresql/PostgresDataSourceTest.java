@@ -230,6 +230,7 @@ final class PostgresDataSourceTest {
                 Locker locker =
                         Locker.using(options.withListening(false).open(pool, TIMEOUT), LockerOptions.defaults())) {
             locker.lock("warm").acquire().release();
+            Await.until("the pool is full", () -> pool.getHikariPoolMXBean().getIdleConnections() == threads);
             CyclicBarrier all = new CyclicBarrier(threads);
             List<Future<Boolean>> asked = IntStream.range(0, threads)
                     .mapToObj(i -> workers.submit(() -> {
@@ -239,7 +240,7 @@ final class PostgresDataSourceTest {
                                     .isInstanceOf(BackendUnavailableException.class)
                                     .hasMessageStartingWith("The DataSource had no connection free;");
                             all.await();
-                            return kept.isValid(1);
+                            return kept.isValid((int) TIMEOUT.toSeconds());
                         }
                     }))
                     .toList();

@@ -149,6 +149,7 @@ final class PostgresFailoverTest {
                                 ":" + primary.port() + "/",
                                 ":" + primary.port() + ",127.0.0.1:" + standby.port() + "/");
                 try (PostgresLoad load = new PostgresLoad(both)) {
+                    awaitTables(testSchema, standby);
                     primary.kill();
                     Map<String, Long> before = load.greatestTokens();
                     long killed = System.nanoTime();
@@ -229,6 +230,7 @@ final class PostgresFailoverTest {
                 FencedRegister resource = new FencedRegister();
                 try (Locker left = Locker.open(testSchema.address());
                         Hold first = left.lock("failover/42").acquire()) {
+                    awaitTables(testSchema, standby);
                     PostgresTestSchema.at(standby.url()).run("select pg_promote()");
                     try (Locker right = Locker.open(testSchema.addressThrough(standby));
                             Hold second = right.lock("other").acquire()) {

@@ -125,6 +125,7 @@ final class PostgresFaultTest {
 
         @Test
         void withoutAnAnswerAreUnknownAndTheNextWorks() {
+            testSchema.open().close(); // to make the tables may take longer than the short time
             try (StoreBackend store = openThroughProxy(SHORT)) {
                 long revision = write(store, "held").record().revision();
                 proxy.loseAnswers(true);
@@ -227,8 +228,9 @@ final class PostgresFaultTest {
                     StoreBackend other = testSchema.open()) {
                 WakeRecorder woken = new WakeRecorder();
                 store.sessions().open(new NewSession("waiter", LONG, "holder"), woken);
-                testSchema.run(
-                        "select pg_terminate_backend(pid) from pg_stat_activity where query like 'listen \"locker_%'");
+                // Only its own listener: other tests listen on this server too.
+                testSchema.run("select pg_terminate_backend(pid) from pg_stat_activity, SCHEMA.locker_session"
+                        + " where query like 'listen \"' || channel || '%'");
 
                 Await.until("it hears that it may have missed something", () -> woken.gaps() > 0);
                 other.post(NAME, List.of("claim"), Set.of("waiter"));

@@ -60,8 +60,8 @@ final class PostgresNotificationTest {
     void aQueueThatIsFullStopsNoReleaseAndNoHandOver() throws Exception {
         try (TestServer server = TestServers.own(SMALL_QUEUE)) {
             PostgresTestSchema testSchema = PostgresTestSchema.on(server);
-            try (Locker alice = Locker.open(testSchema.address());
-                    Locker bob = Locker.open(testSchema.address());
+            try (Locker alice = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
+                    Locker bob = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
                     Connection listener = testSchema.connect()) {
                 Hold hold = alice.lock(NAME.value()).acquire();
                 fillQueue(testSchema, listener);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** What happens when a PostgreSQL backend is opened: where there is none, and where it is not as it should be. */
 final class PostgresOpeningTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Await.SOON;
     private static final LockName NAME = new LockName("opening/42");
 
     private final PostgresTestSchema testSchema = PostgresTestSchema.shared();

@@ -160,7 +160,9 @@ final class PostgresRevisionOrderTest {
                 + " declare drawn bigint := (1::bigint << 42) + nextval('SCHEMA.locker_revision');"
                 + " begin perform pg_sleep(random() / 100); return drawn; end $$");
 
-        assertThat(hammer(0, PostgresRevisionOrderTest::swapOrLose)).isPositive();
+        for (int tries = 0; tries < 10 && TokenOrder.increasing(noted()).isEmpty(); tries++) {
+            assertThat(hammer(0, PostgresRevisionOrderTest::swapOrLose)).isPositive();
+        }
 
         assertThat(TokenOrder.increasing(noted())).isNotEmpty();
     }

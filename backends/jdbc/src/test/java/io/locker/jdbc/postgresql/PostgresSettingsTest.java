@@ -12,6 +12,7 @@ import io.locker.jdbc.postgresql.PostgresTestSchema.BlockingTransaction;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
+import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** The server, the database or the user have settings of their own. */
 final class PostgresSettingsTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Await.SOON;
     private static final LockName NAME = new LockName("settings/42");
 
     private final PostgresTestSchema testSchema = PostgresTestSchema.shared();
@@ -148,7 +149,7 @@ final class PostgresSettingsTest {
             store.read(NAME);
             String mine = "select pid from pg_stat_activity where application_name = 'locker' and query like '%"
                     + testSchema.schema() + "%'";
-            io.locker.testkit.Await.until(
+            Await.until(
                     "the idle connection was ended", () -> testSchema.look(mine).isEmpty());
 
             assertThat(store.read(NAME).isEmpty()).isTrue();

@@ -226,13 +226,12 @@ final class PostgresStandbyTest {
                 standby.freeze();
                 CompletableFuture<Hold> turn = locker.lock(NAME.value()).acquireAsync();
                 AtomicInteger ended = new AtomicInteger();
-                Await.until("waits are ended", () -> {
+                Await.until("waits are ended, and the grant is in the table", () -> {
                     String end = "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'";
-                    return ended.addAndGet(testSchema.look(end).size()) > 5;
+                    return ended.addAndGet(testSchema.look(end).size()) > 5
+                            && testSchema.look("select document from SCHEMA.locker_lock").size() == 1;
                 });
 
-                assertThat(testSchema.look("select document from SCHEMA.locker_lock"))
-                        .hasSize(1);
                 assertThat(turn.isDone() && !turn.isCompletedExceptionally()).isFalse();
                 standby.thaw();
                 locker.lock("other").acquire().release();

@@ -26,6 +26,10 @@ import org.postgresql.Driver;
 
 /** A schema of its own in a database, for one test: the address, and a look behind the scenes. */
 final class PostgresTestSchema implements AutoCloseable {
+    /** Times that do not run out by accident. */
+    static final LockerOptions PATIENT =
+            LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Await.SOON);
+
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 
     private static final Queue<PostgresTestSchema> USED = new ConcurrentLinkedQueue<>();
@@ -84,7 +88,7 @@ final class PostgresTestSchema implements AutoCloseable {
     }
 
     StoreBackend open() {
-        return open(address(), LockerOptions.defaults().requestTimeout());
+        return open(address(), PATIENT.requestTimeout());
     }
 
     static StoreBackend open(String address, Duration requestTimeout) {
