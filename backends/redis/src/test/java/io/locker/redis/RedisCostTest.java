@@ -28,7 +28,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** What locks cost the server, counted by the server. */
 @Isolated
 final class RedisCostTest {
-    private static final int NAMES = 20_000;
+    private static final int NAMES = Boolean.getBoolean("test.full") ? 20_000 : 2_000;
+
+    /** No session ends, and no first heartbeat sends its script, while something is counted. */
+    private static final LockerOptions LONG_LEASE = LockerOptions.defaults().withLease(Duration.ofMinutes(5));
 
     /** Later a client also looks at some locks for what the dead left behind, which is not counted here. */
     private static final Duration SOON_AFTER_OPENING = Duration.ofSeconds(5);
@@ -44,7 +47,7 @@ final class RedisCostTest {
     void anUncontendedLockTakesOneRequestEachWay() throws Exception {
         long begin = System.nanoTime();
         List<List<String>> requests = new ArrayList<>();
-        try (Locker locker = Locker.open(server.url());
+        try (Locker locker = Locker.open(server.url(), LONG_LEASE);
                 RedisMonitor monitor = RedisMonitor.of(server.port())) {
             locker.lock("orders/42").acquire(within(Await.SOON)).close();
             for (int i = 0; i < 20; i++) {
@@ -70,8 +73,14 @@ final class RedisCostTest {
             for (int i = 0; i < 500; i++) {
                 holds.add(locker.lock("orders/" + i).acquire(within(Await.SOON)));
             }
-            // The first one tells the server the script.
-            Await.until("a heartbeat", () -> monitor.requests().contains(RedisMonitor.HEARTBEAT));
+            // The first one tells the server the script, in a second request.
+            Await.until("a heartbeat and its script", () -> {
+                List<String> seen = monitor.requests();
+                int first = seen.indexOf(RedisMonitor.HEARTBEAT);
+                return first >= 0
+                        && (seen.lastIndexOf("eval") > first || seen.lastIndexOf(RedisMonitor.HEARTBEAT) > first);
+            });
+            long counting = System.nanoTime();
             monitor.forget();
             Await.until(
                     "three heartbeats", () -> Collections.frequency(monitor.requests(), RedisMonitor.HEARTBEAT) >= 3);
@@ -84,6 +93,9 @@ final class RedisCostTest {
             }
             if (Collections.frequency(requests, RedisMonitor.HEARTBEAT) < requests.size()) {
                 Await.inTime(begin, SOON_AFTER_OPENING, "all that is counted");
+            }
+            if (requests.size() >= 5) {
+                Await.inTime(counting, Duration.ofSeconds(4), "the time of three heartbeats");
             }
             assertThat(requests).containsOnly(RedisMonitor.HEARTBEAT).hasSizeLessThan(5);
         }
@@ -114,10 +126,10 @@ final class RedisCostTest {
 
     @Test
     @DetectsKnownFault({"H1", "I3", "U8"})
-    void nothingIsLeftOfTwentyThousandNames(TestReporter reporter) throws Exception {
+    void nothingIsLeftOfManyNames(TestReporter reporter) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try (RedisConsole console = RedisConsole.of(server.port())) {
-            try (Locker locker = Locker.open(server.url())) {
+            try (Locker locker = Locker.open(server.url(), LONG_LEASE)) {
                 AtomicInteger next = new AtomicInteger();
                 List<Future<?>> working = new ArrayList<>();
                 for (int thread = 0; thread < 8; thread++) {

@@ -78,7 +78,7 @@ final class RedisDataLossTest {
             // The last writes of the primary are lost with it.
             cutReplication();
             load.awaitGrants(SOME_GRANTS);
-            primary.kill();
+            load.loseData(primary::kill);
             promote();
             long healed = System.nanoTime();
 
@@ -139,7 +139,7 @@ final class RedisDataLossTest {
             for (int i = 0; i < TIMES; i++) {
                 load.awaitGrants(SOME_GRANTS);
                 long healed = System.nanoTime();
-                console.ask("FLUSHALL");
+                load.loseData(() -> console.ask("FLUSHALL"));
                 Duration recovery = load.awaitEverybody(RedisLoad.RECOVERY, healed);
                 worst = recovery.compareTo(worst) > 0 ? recovery : worst;
             }
@@ -174,7 +174,7 @@ final class RedisDataLossTest {
         primary = TestServers.own(RedisLaunchConfig.PLAIN);
         try (RedisLoad load = new RedisLoad(primary.url())) {
             load.awaitGrants(SOME_GRANTS);
-            primary.kill();
+            load.loseData(primary::kill);
             primary.restart();
             Duration recovery = load.awaitEverybody(RedisLoad.RECOVERY, System.nanoTime());
             load.awaitGrants(SOME_GRANTS);

@@ -184,18 +184,20 @@ final class RedisFailureTest extends RedisFaultTestBase {
     @Test
     void aServerThatIsBusyIsWaitedFor() {
         configure("CONFIG", "SET", "lua-time-limit", "50");
-        try (StoreBackend store = open()) {
+        // A server that is busy already would not let the console in.
+        try (StoreBackend store = open();
+                RedisConsole console = RedisConsole.of(server().url())) {
             CompletableFuture<Void> busy = CompletableFuture.runAsync(
                     () -> assertThatThrownBy(() -> configure("EVAL", "while true do end", "0"))
                             .hasMessageContaining("killed"));
-            try (RedisConsole console = RedisConsole.of(server().url())) {
-                Await.until("the server is busy", () -> isBusy(console));
-                CompletableFuture<SwapResult> swap = CompletableFuture.supplyAsync(() -> take(store));
-                Await.letPass(Duration.ofMillis(100));
-                assertThat(swap).isNotDone();
-                console.ask("SCRIPT", "KILL");
-                assertThat(swap.join().applied()).isTrue();
-            }
+            Await.until("the server is busy", () -> isBusy(console));
+            CompletableFuture<SwapResult> swap = CompletableFuture.supplyAsync(() -> take(store));
+            Await.letPass(Duration.ofMillis(100));
+            assertThat(swap).isNotDone();
+
+            console.ask("SCRIPT", "KILL");
+
+            assertThat(swap.join().applied()).isTrue();
             busy.join();
         }
     }

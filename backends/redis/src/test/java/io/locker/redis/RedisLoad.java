@@ -48,7 +48,11 @@ final class RedisLoad implements AutoCloseable {
     private final List<ConcurrentLinkedQueue<ObservedHold>> holds = new ArrayList<>();
     private final Map<String, Long> failures = new ConcurrentHashMap<>();
     private final Map<String, Long> lastGrant = new ConcurrentHashMap<>();
+    private final List<DataLoss> losses = new ArrayList<>();
     private volatile boolean ending;
+
+    /** Between which moments the server lost data. */
+    private record DataLoss(long begin, long end) {}
 
     RedisLoad(String uri) {
         this(uri, LEASE);
@@ -137,7 +141,7 @@ final class RedisLoad implements AutoCloseable {
             List<ObservedHold> inOrder = new ArrayList<>(holds.get(lock));
             assertThat(MutualExclusion.atResource(resources.get(lock).accesses()))
                     .isEmpty();
-            assertThat(TokenOrder.afterLosses(inOrder)).isEmpty();
+            assertThat(TokenOrder.afterLosses(inOrder.stream().map(this::backdated).toList())).isEmpty();
             assertThat(inOrder).extracting(ObservedHold::token).doesNotHaveDuplicates();
             overlaps += MutualExclusion.inTime(inOrder).size();
             refused += (int) resources.get(lock).accesses().stream()
@@ -145,6 +149,27 @@ final class RedisLoad implements AutoCloseable {
                     .count();
         }
         return new Report(grants(), overlaps, refused, new TreeMap<>(failures));
+    }
+
+    /** Does something by which the server forgets grants. */
+    void loseData(Runnable harm) {
+        long begin = System.nanoTime();
+        harm.run();
+        losses.add(new DataLoss(begin, System.nanoTime()));
+    }
+
+    /**
+     * A thread may hear of a forgotten grant only after later holders have come and gone. So a hold that was awaited
+     * during a loss counts from when it was asked for.
+     */
+    private ObservedHold backdated(ObservedHold hold) {
+        ObservedHold.Times times = hold.times();
+        long asked = times.asked();
+        if (losses.stream().noneMatch(loss -> asked - loss.end() < 0 && times.granted() - loss.begin() > 0)) {
+            return hold;
+        }
+        ObservedHold.Times earliest = new ObservedHold.Times(asked, asked, asked, times.released());
+        return new ObservedHold(hold.who(), hold.mode(), hold.permits(), hold.token(), earliest);
     }
 
     @Override

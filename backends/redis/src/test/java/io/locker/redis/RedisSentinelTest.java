@@ -68,7 +68,7 @@ final class RedisSentinelTest {
     void aFailoverIsFollowed(TestInfo test) throws Exception {
         try (RedisLoad load = new RedisLoad(uri)) {
             load.awaitGrants(SOME_GRANTS);
-            primary.kill();
+            load.loseData(primary::kill);
             Await.until("the replica is promoted", this::isPromoted);
             Duration recovery = load.awaitEverybody(RedisLoad.RECOVERY, System.nanoTime());
             load.awaitGrants(SOME_GRANTS);
