@@ -16,9 +16,6 @@ import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +87,9 @@ final class KafkaOutageTest {
                     Loss loss = Await.loss(lost);
 
                     assertThat(lost.isValid()).isFalse();
+                    if (loss.reason() == Loss.Reason.BACKEND_DOWN) {
+                        throw new Await.OutOfTime("The lease ran out before the new log was seen. loss=" + loss, null);
+                    }
                     assertThat(loss.reason()).isEqualTo(Loss.Reason.BROKEN);
                 }
                 Await.until("it has a session in the new log", () -> acquiresAfter(old, lost));
@@ -136,23 +136,7 @@ final class KafkaOutageTest {
         }
 
         private void delete(KafkaTestTopic testTopic) throws Exception {
-            try (Admin admin = Admin.create(Map.of(
-                    "bootstrap.servers",
-                    "127.0.0.1:" + TestServers.shared(KafkaLaunchConfig.PLAIN).port()))) {
-                admin.deleteTopics(List.of(testTopic.topic(), testTopic.topic() + "-snapshots"))
-                        .all()
-                        .get();
-                Await.until("the topics are gone", () -> {
-                    try {
-                        return !admin.listTopics().names().get().contains(testTopic.topic());
-                    } catch (java.util.concurrent.ExecutionException e) {
-                        return false;
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                        return false;
-                    }
-                });
-            }
+            testTopic.delete(testTopic.topic(), testTopic.topic() + "-snapshots");
         }
     }
 }

@@ -9,10 +9,8 @@ import io.locker.spi.LogBackend.Snapshot;
 import io.locker.testkit.LogRecorder;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.TestServers;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -114,11 +112,7 @@ final class KafkaSnapshotsTest {
         try (LogBackend log = testTopic.open()) {
             log.append("a");
             log.save(new Snapshot(log.append("b"), "state"));
-            try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker()))) {
-                admin.deleteTopics(List.of(testTopic.topic() + "-snapshots"))
-                        .all()
-                        .get();
-            }
+            testTopic.delete(testTopic.topic() + "-snapshots");
         }
 
         assertThatThrownBy(testTopic::open)

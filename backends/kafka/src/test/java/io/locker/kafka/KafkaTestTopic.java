@@ -5,20 +5,26 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
 import io.locker.spi.TimeSource;
+import io.locker.testkit.Await;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.TopicListing;
+import org.apache.kafka.common.Uuid;
 
 /** A topic of its own on the broker that all tests share. */
 final class KafkaTestTopic {
     private static final AtomicLong TOPICS = new AtomicLong(System.currentTimeMillis());
 
     private static final Duration FIRST_REQUESTS = Duration.ofSeconds(60);
-    private static final Set<String> WARM = ConcurrentHashMap.newKeySet();
+    private static final Map<String, Boolean> WARM = new ConcurrentHashMap<>();
 
     private final String address;
 
@@ -29,9 +35,10 @@ final class KafkaTestTopic {
     /** The first requests that a young broker serves take long on a busy machine, which is no matter of any test. */
     static KafkaTestTopic onSharedBroker(String parameters) {
         TestServer broker = TestServers.shared(KafkaLaunchConfig.PLAIN);
-        if (WARM.add(broker.url())) {
+        WARM.computeIfAbsent(broker.url(), url -> {
             on(broker, "replication=1&partitions=1").open(FIRST_REQUESTS).close();
-        }
+            return true;
+        });
         return on(broker, "replication=1&partitions=1" + parameters);
     }
 
@@ -55,6 +62,23 @@ final class KafkaTestTopic {
 
     String address() {
         return address;
+    }
+
+    /** Deletes topics, and waits until the broker knows it too. A client may have made them anew by then. */
+    void delete(String... topics) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker()))) {
+            List<String> names = List.of(topics);
+            List<Uuid> deleted = ids(admin, names);
+            admin.deleteTopics(names).all().get();
+            Await.until("the topics are gone", () -> Collections.disjoint(ids(admin, names), deleted));
+        }
+    }
+
+    private static List<Uuid> ids(Admin admin, List<String> names) {
+        return admin.listTopics().listings().toCompletionStage().toCompletableFuture().join().stream()
+                .filter(topic -> names.contains(topic.name()))
+                .map(TopicListing::topicId)
+                .toList();
     }
 
     /** The log of the first partition. */

@@ -3,11 +3,13 @@ package io.locker.rabbitmq;
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.rabbitmq.client.Channel;
 import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
+import io.locker.api.LockException;
 import io.locker.rabbitmq.RabbitMessage.Kind;
 import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Snapshot;
@@ -34,7 +36,7 @@ final class RabbitRetentionTest {
 
     private LogBackend open() {
         return RabbitTestStream.open(
-                testStream.uri() + "&maxBytes=" + RabbitAddress.LEAST_BYTES, RabbitTestStream.TIMEOUT);
+                testStream.uri() + "&maxBytes=" + RabbitAddress.LEAST_BYTES, Await.SOON);
     }
 
     private void fill(long made) {
@@ -48,7 +50,7 @@ final class RabbitRetentionTest {
             for (int i = 0; i < times; i++) {
                 channel.basicPublish("", testStream.stream(), null, entry);
                 if (i % 50 == 49) {
-                    channel.waitForConfirmsOrDie(10_000);
+                    channel.waitForConfirmsOrDie(Await.EVENTUALLY.toMillis());
                 }
             }
         } catch (InterruptedException | TimeoutException e) {
@@ -75,9 +77,7 @@ final class RabbitRetentionTest {
                     .hasMessageStartingWith("The stream has forgotten entries that are in no snapshot;");
 
             try (Locker newcomer = Locker.open(testStream.uri())) {
-                assertThatThrownBy(() -> newcomer.lock("a").acquire(within(Duration.ofSeconds(2))))
-                        .isInstanceOf(BackendUnavailableException.class)
-                        .hasMessageContaining("The stream has forgotten entries that are in no snapshot;");
+                Await.until("the newcomer is told what is forgotten", () -> isToldWhatIsForgotten(newcomer));
             }
 
             log.save(new Snapshot(last, "state"));
@@ -87,6 +87,15 @@ final class RabbitRetentionTest {
                 assertThat(newcomer.newest()).contains(new Snapshot(last, "state"));
             }
         }
+    }
+
+    /** It never gets the lock, but its time may be over before it has searched the whole stream. */
+    private static boolean isToldWhatIsForgotten(Locker newcomer) {
+        Throwable failure = catchThrowable(() -> newcomer.lock("a").acquire(within(Duration.ofSeconds(2))));
+        assertThat(failure).isInstanceOf(LockException.class);
+        return failure instanceof BackendUnavailableException
+                && String.valueOf(failure.getMessage())
+                        .contains("The stream has forgotten entries that are in no snapshot;");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.LogBackend;
+import io.locker.testkit.Await;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ final class RabbitStreamSetupTest {
     }
 
     private void refused(String... words) {
-        assertThatThrownBy(() -> testStream.open().close())
+        assertThatThrownBy(() -> RabbitTestStream.open(testStream.uri(), Await.SOON).close())
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageContainingAll(words)
                 .hasMessageContaining("stream=" + testStream.stream());
