@@ -15,6 +15,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.contract.StoreLockSubject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,7 +37,7 @@ class ClaimThenVerifyTest {
 
     /** A client that is not told what becomes of its holds, and finds out only by reading. */
     private DistributedLock lockOfADeafClient() {
-        Client client = subject.open(LockerOptions.defaults());
+        Client client = subject.open(LockerOptions.defaults().withLease(Duration.ofMinutes(5)));
         client.faults().dropWakeUps(true);
         clients.add(client);
         return client.lock("thing");

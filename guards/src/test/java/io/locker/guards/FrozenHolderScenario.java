@@ -1,6 +1,7 @@
 package io.locker.guards;
 
 import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.memory.MemoryBackendProvider;
@@ -41,7 +42,8 @@ public final class FrozenHolderScenario implements AutoCloseable {
         this.name = name;
         this.frozen = subject.open(options.withHolder("early").withLease(Duration.ofMillis(300)));
         this.second = subject.open(options.withHolder("late"));
-        this.early = frozen.lock(name).acquire();
+        // With a time to wait, it tries again if the short session ends before the grant.
+        this.early = frozen.lock(name).acquire(AcquireOptions.within(Await.SOON));
     }
 
     private static StoreBackend open(BackendUri uri, LockerOptions options) {

@@ -65,6 +65,7 @@ class MemoryTokensTest {
         Stay one = enter("a", 5);
         Stay two = enter("a", 5);
         Future<Stay> later = threads.submit(() -> enter("a", 6));
+        Await.until("six waits", () -> refused(5));
         assertThatThrownBy(() -> later.get(50, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         assertRefused("a", 5, 6);
         one.close();

@@ -44,13 +44,13 @@ class FileCrowdsTest {
     /** How often the file was read, and how often it had been set back. */
     private record Looks(int all, int setBack) {}
 
-    /** Reads until the processes have ended, as somebody who knows nothing of guards. */
+    /** Reads until the processes have ended or the file is set back, as somebody who knows nothing of guards. */
     private Looks watch() throws IOException {
         long last = 0;
         int all = 0;
         int setBack = 0;
         long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        while (processes.stream().anyMatch(Process::isAlive)) {
+        while (setBack == 0 && processes.stream().anyMatch(Process::isAlive)) {
             assertThat(System.nanoTime() - end).as("over the time").isNegative();
             LockSupport.parkNanos(100_000);
             if (!Files.exists(directory.resolve(FileHammer.FILE))) {

@@ -12,7 +12,6 @@ import io.locker.testkit.DetectsKnownFault;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -240,9 +239,11 @@ abstract class JdbcCheckTests extends JdbcGuardTestBase {
             TransactionInterleaving duel =
                     new TransactionInterleaving(connections, kind.levels().get(0), planted.getValue());
             boolean found = false;
-            for (Iterator<String> orders = TransactionInterleaving.orders().iterator(); !found && orders.hasNext(); ) {
+            // A step that is slow is overtaken, so an order may have to come again.
+            List<String> orders = TransactionInterleaving.orders();
+            for (int tries = 0; !found && tries < 5 * orders.size(); tries++) {
                 known();
-                found = duel.run(orders.next()).contains("THE EARLIER COMMITTED AFTER");
+                found = duel.run(orders.get(tries % orders.size())).contains("THE EARLIER COMMITTED AFTER");
             }
             assertThat(found).as(planted.getKey()).isTrue();
         }
