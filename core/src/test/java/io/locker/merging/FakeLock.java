@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** One lock with a queue, for several clients of one test: grants in order, and loses what the test says. */
@@ -41,11 +42,15 @@ final class FakeLock {
     private @Nullable FakeClaim holder;
 
     MergePointRegistry client(String name) {
-        return new MergePointRegistry(new FakeClient(name), name);
+        return client(name, TimeSource.system());
+    }
+
+    MergePointRegistry client(String name, TimeSource time) {
+        return new MergePointRegistry(new FakeClient(name, time), name);
     }
 
     FakeClient claims(String name) {
-        return new FakeClient(name);
+        return new FakeClient(name, TimeSource.system());
     }
 
     /** Takes the lock from whoever has it; who waits is granted next. */
@@ -62,7 +67,17 @@ final class FakeLock {
         queue.remove().outcome.complete(new ClaimOutcome.Failed(why, true));
     }
 
-    synchronized int waiting() {
+    /** Waits until so many claims stand in the queue, or until the timeout of the test interrupts. */
+    void awaitWaiters(int count) throws InterruptedException {
+        while (waiting() != count) {
+            LockSupport.parkNanos(1_000_000);
+            if (Thread.interrupted()) {
+                throw new InterruptedException("The queue has another length. awaited=" + count);
+            }
+        }
+    }
+
+    private synchronized int waiting() {
         return queue.size();
     }
 
@@ -160,11 +175,13 @@ final class FakeLock {
     /** One client of the lock. */
     final class FakeClient implements WorkClaims {
         private final String session;
+        private final TimeSource time;
         private final AtomicLong numbers = new AtomicLong();
         volatile boolean closed;
 
-        FakeClient(String session) {
+        FakeClient(String session, TimeSource time) {
             this.session = session;
+            this.time = time;
         }
 
         @Override
@@ -189,7 +206,7 @@ final class FakeLock {
 
         @Override
         public TimeSource time() {
-            return TimeSource.system();
+            return time;
         }
 
         @Override

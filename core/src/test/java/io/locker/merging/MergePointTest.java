@@ -11,11 +11,13 @@ import io.locker.api.MergePoint;
 import io.locker.api.MergedOperation;
 import io.locker.api.OperationFailedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.memory.VirtualTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -65,9 +67,7 @@ class MergePointTest {
         MergePointRegistry other = lock.client("b");
         List<CompletableFuture<Integer>> theirs = new ArrayList<>();
         theirs.add(point(other, idle).submitAsync(10));
-        while (lock.waiting() == 0) {
-            Thread.onSpinWait();
-        }
+        lock.awaitWaiters(1);
         theirs.add(point(other, idle).submitAsync(100));
         theirs.add(point(other, idle).submitAsync(1000));
         shop.mayBegin.release(3);
@@ -87,9 +87,7 @@ class MergePointTest {
         CompletableFuture<Integer> one = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();
         CompletableFuture<Integer> other = point(lock.client("b"), shop).submitAsync(10);
-        while (lock.waiting() == 0) {
-            Thread.onSpinWait();
-        }
+        lock.awaitWaiters(1);
         lock.loseHold();
         shop.awaitBatch();
         shop.mayBegin.release(100);
@@ -223,8 +221,14 @@ class MergePointTest {
         shop.awaitBatch();
 
         assertThatThrownBy(() -> point.submit(2, Duration.ofMillis(20))).isInstanceOf(LockTimeoutException.class);
-        assertThatThrownBy(() -> point(lock.client("b"), shop).submit(3, Duration.ofSeconds(1)))
-                .isInstanceOf(OutcomeUnknownException.class);
+        VirtualTime time = new VirtualTime();
+        MergePoint<Integer, Integer> other = point(lock.client("b", time), shop);
+        FutureTask<Integer> sent = new FutureTask<>(() -> other.submit(3, Duration.ofSeconds(1)));
+        new Thread(sent).start();
+        lock.awaitWaiters(1);
+        time.advance(Duration.ofSeconds(1));
+        assertThatThrownBy(sent::get).hasCauseInstanceOf(OutcomeUnknownException.class);
+        lock.awaitWaiters(0);
         shop.mayBegin.release(10);
         get(first);
         assertThat(shop.sum()).isEqualTo(1);
@@ -250,13 +254,9 @@ class MergePointTest {
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();
         CompletableFuture<Integer> other = point(lock.client("b"), shop).submitAsync(10);
-        while (lock.waiting() == 0) {
-            Thread.onSpinWait();
-        }
+        lock.awaitWaiters(1);
         lock.dropWaiter(new BackendUnavailableException("The session ended.", null));
-        while (lock.waiting() == 0) {
-            Thread.onSpinWait();
-        }
+        lock.awaitWaiters(1);
         shop.mayBegin.release(10);
 
         assertThat(get(first)).isEqualTo(1);

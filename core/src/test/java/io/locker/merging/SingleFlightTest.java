@@ -60,12 +60,6 @@ class SingleFlightTest {
                 .anyMatch(frame -> frame.getClassName().equals(ResultWaiter.class.getName()));
     }
 
-    private void awaitWaiters(int count) {
-        while (lock.waiting() < count) {
-            Thread.onSpinWait();
-        }
-    }
-
     @Test
     void oneComputesForAll() throws Exception {
         List<CompletableFuture<String>> all = new ArrayList<>();
@@ -77,7 +71,7 @@ class SingleFlightTest {
                 all.add(ask(flight(client), this::compute));
             }
         }
-        awaitWaiters(3);
+        lock.awaitWaiters(3);
         while (!callers.stream().allMatch(SingleFlightTest::awaitsTheResult)) {
             Thread.onSpinWait();
         }
@@ -107,7 +101,7 @@ class SingleFlightTest {
         });
         assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
         CompletableFuture<String> other = ask(flight(lock.client("b")), this::compute);
-        awaitWaiters(1);
+        lock.awaitWaiters(1);
         mayEnd.countDown();
 
         for (CompletableFuture<String> each : List.of(one, other)) {
@@ -137,7 +131,7 @@ class SingleFlightTest {
         CompletableFuture<String> one = ask(flight(lock.client("a")), this::compute);
         assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
         CompletableFuture<String> other = ask(flight(lock.client("b")), () -> "computed by b");
-        awaitWaiters(1);
+        lock.awaitWaiters(1);
         lock.loseHold();
 
         assertThat(other.get(20, TimeUnit.SECONDS)).isEqualTo("computed by b");

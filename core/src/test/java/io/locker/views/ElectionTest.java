@@ -43,10 +43,21 @@ class ElectionTest {
         return candidate.leadership().orElseThrow();
     }
 
+    /** Joins, and waits for the body to begin: a lead that ends before that runs none. */
+    private Candidate joinAndBegin(String name, Election.Body body) {
+        CountDownLatch begun = new CountDownLatch(1);
+        Candidate candidate = election.join(name, leadership -> {
+            begun.countDown();
+            body.lead(leadership);
+        });
+        await("the body of " + name + " runs", () -> begun.getCount() == 0);
+        return candidate;
+    }
+
     @Test
     void aLossIsToldByTheClockWhileTheStoreIsSilent() throws Exception {
         CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
-        Candidate candidate = election.join("a", leadership -> told.complete(leadership.awaitEnd()));
+        Candidate candidate = joinAndBegin("a", leadership -> told.complete(leadership.awaitEnd()));
         Leadership leadership = lead(candidate);
         scene.silence();
 
@@ -67,7 +78,7 @@ class ElectionTest {
     @Test
     void aBodyThatDoesNotEndKeepsTheOthersWaitingForOneLease() throws Exception {
         CountDownLatch stubborn = new CountDownLatch(1);
-        Candidate first = election.join("first", leadership -> awaitThroughInterrupts(stubborn));
+        Candidate first = joinAndBegin("first", leadership -> awaitThroughInterrupts(stubborn));
         Leadership old = lead(first);
         Candidate second = election.join("second");
         await("the second waits", () -> election.waiting().equals(List.of("second")));

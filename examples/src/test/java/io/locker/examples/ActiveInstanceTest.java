@@ -51,7 +51,7 @@ class ActiveInstanceTest {
         AtomicInteger started = new AtomicInteger();
         AtomicInteger cleaned = new AtomicInteger();
         Candidate candidate = instance.joinWith(started::incrementAndGet, stopped::complete);
-        Await.until("it leads", () -> candidate.leadership().isPresent());
+        Await.until("it leads", () -> started.get() > 0);
         ActiveInstance.ifLeading(candidate, hold -> cleaned.incrementAndGet());
         assertThat(candidate.leadership().orElseThrow().handOver("node-8")).isFalse();
         Election election = testStore.client().election("billing");

@@ -78,6 +78,14 @@ class LockedAccountTest {
         }
     }
 
+    private static boolean somebodyWaits(Statement statement) {
+        try (ResultSet rows = statement.executeQuery("select 1 from pg_locks where not granted")) {
+            return rows.next();
+        } catch (SQLException e) {
+            throw new AssertionError("The test cannot see who waits.", e);
+        }
+    }
+
     private static CompletableFuture<Void> start(Adding adding, LockedAccount account) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         Thread thread = new Thread(() -> {
@@ -127,7 +135,7 @@ class LockedAccountTest {
             other.setAutoCommit(false);
             statement.execute("select balance from account for update");
             CompletableFuture<Void> adding = start(one -> one.add(1), account);
-            Await.until("it holds the lock", () -> !lock.inspect().isFree());
+            Await.until("it holds the lock and waits for the row", () -> somebodyWaits(statement));
             client.close();
             other.rollback();
             assertThatThrownBy(() -> Await.get(adding)).hasCauseInstanceOf(LockLostException.class);

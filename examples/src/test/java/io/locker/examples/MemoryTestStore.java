@@ -1,6 +1,8 @@
 package io.locker.examples;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,7 +21,7 @@ final class MemoryTestStore implements AutoCloseable {
 
     /** Opens one more client, as another process would. */
     Locker client() {
-        Locker client = Locker.open(address);
+        Locker client = Locker.open(address, LockerOptions.defaults().withLease(Duration.ofMinutes(1)));
         clients.add(client);
         return client;
     }

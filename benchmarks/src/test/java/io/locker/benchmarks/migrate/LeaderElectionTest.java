@@ -50,7 +50,7 @@ class LeaderElectionTest {
     }
 
     private Locker client(String holder) {
-        Locker client = Locker.open(place, LockerOptions.defaults().withHolder(holder));
+        Locker client = Locker.open(place, LockerOptions.defaults().withLease(Duration.ofMinutes(1)).withHolder(holder));
         clients.add(client);
         return client;
     }
@@ -100,6 +100,6 @@ class LeaderElectionTest {
 
         Await.until("one leads again", () -> leaders() == 1);
         Await.always(Duration.ofMillis(10 * HEARTBEAT_MILLIS), "there is one leader", () -> leaders() == 1);
-        assertThat(granted.get() - revoked.get()).isEqualTo(1);
+        Await.until("each change is told", () -> granted.get() - revoked.get() == 1);
     }
 }

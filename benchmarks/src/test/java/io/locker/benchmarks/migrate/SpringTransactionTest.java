@@ -3,6 +3,7 @@ package io.locker.benchmarks.migrate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.DistributedLock;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
@@ -10,6 +11,7 @@ import io.locker.testkit.server.PostgresCommitBlocker;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -31,8 +33,9 @@ class SpringTransactionTest {
     private final JdbcTemplate statements = new JdbcTemplate(database);
     private final TransactionTemplate transactions =
             new TransactionTemplate(new DataSourceTransactionManager(database));
-    private final Locker one = Locker.open("memory:accounts");
-    private final Locker other = Locker.open("memory:accounts");
+    private final LockerOptions options = LockerOptions.defaults().withLease(Duration.ofMinutes(1));
+    private final Locker one = Locker.open("memory:accounts", options);
+    private final Locker other = Locker.open("memory:accounts", options);
 
     SpringTransactionTest() {
         database.setURL("jdbc:" + server.url().replace("postgres@", ""));

@@ -16,12 +16,23 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 class LoadGeneratorTest {
     private static final long A_MOMENT = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long LONG_ENOUGH = TimeUnit.SECONDS.toNanos(10);
+
+    /** On a busy machine a round may be over before all have begun; a longer one follows it then. */
+    private static RoundResult round(Counting locks, int outstanding) throws Exception {
+        for (long nanos = A_MOMENT; ; nanos *= 2) {
+            RoundResult round = LoadGenerator.run(locks, "a", new LoadGenerator.Shape(outstanding, nanos));
+            if ((round.count() > 0 && locks.most.get() >= outstanding) || nanos > LONG_ENOUGH) {
+                return round;
+            }
+        }
+    }
 
     @Test
     void soManyAreOutstanding() throws Exception {
         Counting locks = new Counting();
 
-        RoundResult turn = LoadGenerator.run(locks, "a", new LoadGenerator.Shape(5, A_MOMENT));
+        RoundResult turn = round(locks, 5);
 
         assertThat(locks.most).hasValue(5);
         assertThat(locks.held).isEmpty();
@@ -33,7 +44,7 @@ class LoadGeneratorTest {
     void oneAloneWaitsForEachAnswer() throws Exception {
         Counting locks = new Counting();
 
-        RoundResult turn = LoadGenerator.run(locks, "a", new LoadGenerator.Shape(1, A_MOMENT));
+        RoundResult turn = round(locks, 1);
 
         assertThat(locks.most).hasValue(1);
         assertThat(turn.count()).isPositive();

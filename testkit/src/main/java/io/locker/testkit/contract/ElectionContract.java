@@ -43,6 +43,17 @@ abstract class ElectionContract extends ContractPart {
         return candidate.leadership().orElseThrow();
     }
 
+    /** Joins, and waits for the body to begin: a lead that ends before that runs none. */
+    private static Candidate joinAndBegin(Election election, String name, Election.Body body) {
+        CountDownLatch begun = new CountDownLatch(1);
+        Candidate candidate = election.join(name, leadership -> {
+            begun.countDown();
+            body.lead(leadership);
+        });
+        Await.until("the body of " + name + " runs", () -> begun.getCount() == 0);
+        return candidate;
+    }
+
     /** Joins behind those who wait already. */
     private static Candidate joinBehind(Election election, String name, int waitersBefore) {
         Candidate candidate = election.join(name);
@@ -103,7 +114,7 @@ abstract class ElectionContract extends ContractPart {
         fixture().requires(Fault.PAUSE);
         Client victim = fixture().client("victim", SHORT_LEASE);
         CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
-        Candidate frozen = electionOf(victim).join("frozen", mine -> told.complete(mine.awaitEnd()));
+        Candidate frozen = joinAndBegin(electionOf(victim), "frozen", mine -> told.complete(mine.awaitEnd()));
         Leadership lost = lead(frozen);
         lost.publish("here");
         Election election = election("b");
@@ -169,7 +180,7 @@ abstract class ElectionContract extends ContractPart {
     void theNextInLineLeadsIfTheOneNamedHasLeft() {
         Election election = election("a");
         CountDownLatch goOn = new CountDownLatch(1);
-        Candidate old = election.join("a", mine -> {
+        Candidate old = joinAndBegin(election, "a", mine -> {
             mine.awaitEnd();
             goOn.await();
         });
@@ -197,7 +208,7 @@ abstract class ElectionContract extends ContractPart {
             failures.incrementAndGet();
             throw new IllegalStateException("planted");
         });
-        Await.until("nobody leads yet", () -> told.size() == 1);
+        Await.until("nobody leads yet", () -> told.size() == 1 && failures.get() == 1);
 
         Candidate candidate = election.join("a");
         for (int i = 1; i <= 5; i++) {
@@ -257,7 +268,7 @@ abstract class ElectionContract extends ContractPart {
 
         waits.close();
         waits.close();
-        assertThat(election.waiting()).isEmpty();
+        Await.until("its claim is withdrawn", () -> election.waiting().isEmpty());
         leads.close();
 
         assertThat(election.leader()).isEmpty();
@@ -270,7 +281,7 @@ abstract class ElectionContract extends ContractPart {
         Client client = fixture().client("a");
         Election election = electionOf(client);
         CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
-        Candidate leads = election.join("leads", mine -> told.complete(mine.awaitEnd()));
+        Candidate leads = joinAndBegin(election, "leads", mine -> told.complete(mine.awaitEnd()));
         lead(leads);
         Candidate waits = joinBehind(election, "waits", 0);
 
@@ -287,7 +298,7 @@ abstract class ElectionContract extends ContractPart {
         fixture().requires(Capability.PUSH); // else the old one hears of it later
         CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
         Election election = election("a");
-        Candidate stuck = election.join("stuck", mine -> told.complete(mine.awaitEnd()));
+        Candidate stuck = joinAndBegin(election, "stuck", mine -> told.complete(mine.awaitEnd()));
         Leadership deposed = lead(stuck);
         Candidate next = joinBehind(election("b"), "next", 0);
 

@@ -76,20 +76,23 @@ abstract class HoldContract extends ContractPart {
     void aValueIsFoundByTheNextHolder() throws Exception {
         fixture().requires(Capability.STORE_TIME);
         fixture().leavesSomethingToClear();
+        Client next = fixture().client("b");
         Hold first = take(fixture().client("a"));
         assertThat(first.attached()).isEmpty();
         first.attach("up to row 42", KEPT.multipliedBy(4));
+        long begin = System.nanoTime();
         first.attach("up to row 43 \u2013 \"done\"\n", KEPT.multipliedBy(4));
         first.release();
-        Client next = fixture().client("b");
 
         Hold second = take(next);
 
+        LockInfo seen = lockOf(next).inspect();
+        Await.withinLease(begin, KEPT.multipliedBy(4), "a change of holders and a look at the lock");
         assertThat(second.attached())
                 .get()
                 .extracting(LockInfo.AttachedValue::text)
                 .isEqualTo("up to row 43 \u2013 \"done\"\n");
-        assertThat(lockOf(next).inspect().value()).isPresent();
+        assertThat(seen.value()).isPresent();
         second.release();
     }
 
@@ -256,7 +259,7 @@ abstract class HoldContract extends ContractPart {
         Client client = fixture().client("a");
         Hold hold = take(client);
 
-        hold.attach("a\ud83d\ude00", Duration.ofSeconds(1));
+        hold.attach("a\ud83d\ude00", Duration.ofMinutes(5));
 
         assertThat(lockOf(client).inspect().value().orElseThrow().text()).isEqualTo("a\ud83d\ude00");
         hold.attach("", Duration.ZERO);

@@ -57,8 +57,8 @@ abstract class LeaseContract extends ContractPart {
 
         client.faults().failBeats(Integer.MAX_VALUE);
 
-        Loss loss = Await.get(hold.lost(), SHORT_LEASE.plus(GRACE));
-        assertThat(loss.reason()).isEqualTo(Loss.Reason.BACKEND_DOWN);
+        Await.get(hold.lost(), SHORT_LEASE.plus(GRACE));
+        assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.BACKEND_DOWN);
         client.faults().failBeats(0);
         Hold fresh = take(client);
         Await.staysValid(SHORT_LEASE.multipliedBy(2), fresh);
@@ -133,7 +133,7 @@ abstract class LeaseContract extends ContractPart {
 
         assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(SHORT_LEASE.dividedBy(2));
         assertThat(hold.isValid()).isFalse();
-        assertThat(Await.get(hold.lost()).reason()).isEqualTo(Loss.Reason.EXPIRED);
+        assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.EXPIRED);
         later.release();
     }
 

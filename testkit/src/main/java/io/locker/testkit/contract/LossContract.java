@@ -56,7 +56,7 @@ abstract class LossContract extends ContractPart {
         Hold next = Await.get(turn, RECOVERY);
         assertThat(Await.get(validWhenGranted)).isFalse();
         Loss lost = Await.get(loss, Duration.ofMillis(500));
-        assertThat(lost.reason()).isEqualTo(Loss.Reason.BACKEND_DOWN);
+        assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.BACKEND_DOWN);
         assertThat(lost.token()).isEqualTo(hold.token()).isLessThan(next.token());
         Await.always(SHORT_LEASE, "told once", () -> told.get() == 1);
         next.release();

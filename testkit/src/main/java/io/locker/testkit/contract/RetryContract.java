@@ -53,6 +53,7 @@ abstract class RetryContract extends ContractPart {
         while (System.nanoTime() - end < 0) {
             LockInfo seen = lockOf(observer).inspect();
             assertThat(isFree(seen)).as(seen.explain()).isTrue();
+            Await.letPass(Duration.ofMillis(2));
         }
     }
 

@@ -186,7 +186,8 @@ abstract class UpgradeContract extends ContractPart {
 
         u.faults().cutOff();
 
-        assertThatThrownBy(() -> Await.get(upgraded, lease.plus(GRACE)))
+        Await.until(lease.plus(GRACE), "the upgrade ends", upgraded::isDone);
+        assertThatThrownBy(() -> Await.get(upgraded))
                 .hasCauseInstanceOf(LockLostException.class)
                 .cause()
                 .hasMessageContaining("reason=" + Loss.Reason.BACKEND_DOWN);

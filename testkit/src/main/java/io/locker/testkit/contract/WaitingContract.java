@@ -424,6 +424,7 @@ abstract class WaitingContract extends ContractPart {
         Client other = fixture().client("b");
         CompletableFuture<Hold> turn =
                 lockOf(other).acquireAsync(defaults().waiting(Waiting.poll(Duration.ofMinutes(1))));
+        Await.get(other.lock(fixture().name() + "/behind").acquireAsync()).release(); // so the first has begun
         Await.always(Duration.ofMillis(200), "the lock is taken", () -> !turn.isDone());
 
         other.locker().close();

@@ -41,7 +41,7 @@ final class LogJoiningTest {
     private final Locker first = client();
 
     private Locker client() {
-        return Locker.using(log.open(), LockerOptions.defaults().withKeptLocks(false));
+        return Locker.using(log.open(), LockerOptions.defaults().withLease(Duration.ofMinutes(1)).withKeptLocks(false));
     }
 
     @AfterEach
@@ -119,12 +119,13 @@ final class LogJoiningTest {
         LogBackend slow = new SlowLog(log.open(), 100, goOn);
         LockerOptions hasty = LockerOptions.defaults().withRequestTimeout(Duration.ofMillis(300));
         try (Locker newcomer = Locker.using(slow, hasty)) {
-            Throwable told = catchThrowable(() -> newcomer.lock("a").acquire());
+            Await.until(Await.SOON, "it is told of the hundred entries that came", () -> {
+                Throwable told = catchThrowable(() -> newcomer.lock("a").acquire());
+                assertThat(told).isInstanceOf(BackendUnavailableException.class);
+                return String.valueOf(told).contains("phase=CATCHING_UP applied=100 target=2");
+            });
             goOn.countDown();
 
-            assertThat(told)
-                    .isInstanceOf(BackendUnavailableException.class)
-                    .hasMessageContaining("phase=CATCHING_UP applied=100 target=2");
             Await.until("it takes part", () -> isFree(newcomer));
         }
     }

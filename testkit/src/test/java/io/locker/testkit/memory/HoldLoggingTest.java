@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
@@ -64,7 +65,8 @@ class HoldLoggingTest {
     }
 
     private Locker client() {
-        Locker opened = Locker.open("memory:hold-log-" + name.replace('/', '-'));
+        Locker opened = Locker.open("memory:hold-log-" + name.replace('/', '-'),
+                LockerOptions.defaults().withLease(Duration.ofMinutes(1)));
         clients.add(opened);
         return opened;
     }
