@@ -1,11 +1,14 @@
 package io.locker.cli.process;
 
+import io.locker.Locker;
+import io.locker.testkit.Await;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What tests of the command share: a place for locks of their own, and an end for every process they start. */
 abstract class CommandTest {
+    /** How long a start may take that fills the cache of the launcher. */
+    static final Duration FILLS_CACHE = Duration.ofMinutes(2);
+
+    static final Map<String, String> WITHOUT_CACHE = Map.of("XDG_CACHE_HOME", "/dev/null/cache");
+
     @TempDir
     Path directory;
 
@@ -82,6 +90,17 @@ abstract class CommandTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Waits until a command has its place in the queue of a lock. The line that says so comes before. */
+    TestProcess awaitInQueue(String name, TestProcess waiting) {
+        try (Locker observer = Locker.open(at())) {
+            Await.until(
+                    "a place in the queue",
+                    () -> observer.lock(name).inspect().waiters().stream()
+                            .anyMatch(waiter -> waiter.holder().endsWith(":" + waiting.pid())));
+        }
+        return waiting;
     }
 
     /** A file of this test. */

@@ -56,7 +56,6 @@ final class ExitCodeTest extends CommandTest {
                 ls --at foo:bar | 78 | No backend on the class path knows this scheme. scheme=foo known=[etcd, etcds, \
                 file, kafka, locker, lockers, memory, memory-log, nis, postgres, postgresql, rabbitmq, rabbitmqs, \
                 redis, redis-sentinel, rediss, rediss-sentinel, valkey, valkeys, zookeeper, zookeepers]
-                ls --at etcds://127.0.0.1?ca=none | 78  | A file for TLS cannot be read.
                 run --at file:/?x=1 a -- true     | 78  | The address has a parameter that this backend does not know.
                 run --at file:/dev/null/x a -- true | 69 | The directory of the database cannot be used
                 ls --at file:/dev/null/x          | 69  | The directory of the database cannot be used
@@ -72,7 +71,18 @@ final class ExitCodeTest extends CommandTest {
                 completion fish                   | 64  | There is completion for bash and zsh.
                 """)
         void getsOneSentenceAndItsCode(String words, int code, String sentence) {
-            TestProcess locker = locker(split(words));
+            assertRefused(locker(split(words)), code, sentence);
+        }
+
+        @Test
+        void withAMissingFileForTlsIsRefused() {
+            List<String> words =
+                    List.of(Installation.shared().command().get(0), "ls", "--at", "etcds://127.0.0.1?ca=none");
+            // One start does not pay for a cache of the classes of etcd.
+            assertRefused(start(words, WITHOUT_CACHE, Redirect.PIPE), 78, "A file for TLS cannot be read.");
+        }
+
+        private static void assertRefused(TestProcess locker, int code, String sentence) {
             assertThat(locker.exitCode()).as(locker.err()).isEqualTo(code);
             assertThat(locker.err()).startsWith("locker: " + sentence).endsWith("\n");
             assertThat(locker.err().lines()).hasSize(1);

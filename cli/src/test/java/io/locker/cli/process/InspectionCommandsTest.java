@@ -22,6 +22,7 @@ final class InspectionCommandsTest extends CommandTest {
             TestProcess holder = hold("b/1");
             hold("a");
             TestProcess waiting = run("b/1", "--", "true").awaitErr("1st in line");
+            awaitInQueue("b/1", waiting);
             TestProcess list = locker("ls");
             assertThat(list.exitCode()).isZero();
             List<String> lines = list.out().lines().toList();
@@ -163,9 +164,9 @@ final class InspectionCommandsTest extends CommandTest {
             List<String> words = List.of(
                     "sh", "-c", Installation.shared().command().get(0) + " watch --every 10ms | head -n 1; echo done");
             TestProcess watch = start(words, Map.of(), Redirect.PIPE);
-            hold("a");
+            TestProcess holder = hold("a");
             watch.awaitOut("a  held by");
-            TestProcess holder = hold("b");
+            hold("b");
             holder.signal("TERM");
             Await.until("the pipe to end", () -> watch.out().contains("done"));
         }

@@ -20,8 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script that starts the command. */
 final class LauncherTest extends CommandTest {
-    private static final Map<String, String> WITHOUT_CACHE = Map.of("XDG_CACHE_HOME", "/dev/null/cache");
-
     private TestProcess launch(Path launcher, Map<String, String> environment, String... words) {
         List<String> command = new ArrayList<>(List.of(launcher.toString()));
         command.addAll(List.of(words));
@@ -61,7 +59,7 @@ final class LauncherTest extends CommandTest {
         private void assertRuns() {
             TestProcess run =
                     launch(launcher(), Map.of("XDG_CACHE_HOME", cache().toString()), "run", "a", "--", "echo", "ran");
-            assertThat(run.exitCode()).as(run.err()).isZero();
+            assertThat(run.exitCode(FILLS_CACHE)).as(run.err()).isZero();
             assertThat(run.out()).isEqualTo("ran\n");
             assertThat(run.err()).isEmpty();
         }

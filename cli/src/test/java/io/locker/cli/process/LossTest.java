@@ -73,6 +73,9 @@ final class LossTest extends CommandTest {
             TestProcess next = run("--wait", "20s", "a", "--", "echo", "mine");
             assertThat(next.exitCode()).as(next.err()).isZero();
             assertThat(next.out()).isEqualTo("mine\n");
+            if (run.err().contains("The lease cannot be renewed")) {
+                throw new Await.OutOfTime("A heartbeat was late before the freeze. err=" + run.err(), null);
+            }
             run.signal("CONT");
             assertThat(run.exitCode()).isEqualTo(79);
             assertThat(run.err()).contains("The lock was lost");

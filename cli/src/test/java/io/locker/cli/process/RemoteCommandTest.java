@@ -22,7 +22,7 @@ final class RemoteCommandTest extends CommandTest {
         for (List<String> words : List.of(List.of("run", "a", "--", "true"), List.of("ls"))) {
             TestProcess locker = locker(words.toArray(String[]::new));
 
-            assertThat(locker.exitCode()).isEqualTo(69);
+            assertThat(locker.exitCode(FILLS_CACHE)).isEqualTo(69);
             assertThat(locker.err()).startsWith("locker: Locker's server cannot be reached. address=127.0.0.1:" + port);
             assertThat(locker.err().lines()).hasSize(1);
         }
@@ -39,7 +39,7 @@ final class RemoteCommandTest extends CommandTest {
     void anAddressThatMakesNoSenseIsRefused(String address, String sentence) {
         TestProcess locker = run("--at", address, "a", "--", "true");
 
-        assertThat(locker.exitCode()).isEqualTo(78);
+        assertThat(locker.exitCode(FILLS_CACHE)).isEqualTo(78);
         assertThat(locker.err()).startsWith("locker: " + sentence).doesNotContain("geheim");
         assertThat(locker.err().lines()).hasSize(1);
     }

@@ -75,10 +75,11 @@ final class SignalTest extends CommandTest {
         }
 
         @Test
-        void doNotReachTheStreams() {
-            TestProcess run = run("a", "--", "sh", "-c", "trap '' QUIT; echo held; sleep 1")
-                    .awaitOut("held");
+        void doNotReachTheStreams() throws IOException {
+            String script = "trap '' QUIT; echo held; until test -e sent; do sleep 0.05; done; sleep 0.9";
+            TestProcess run = run("a", "--", "sh", "-c", script).awaitOut("held");
             run.signal("QUIT");
+            Files.createFile(file("sent"));
             assertThat(run.exitCode()).isZero();
             assertThat(run.out()).isEqualTo("held\n");
             assertThat(run.err()).isEmpty();

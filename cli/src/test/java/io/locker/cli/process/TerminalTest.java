@@ -66,7 +66,7 @@ final class TerminalTest extends CommandTest {
         @Test
         void cutsTheLineToTheWidthOfTheTerminal() {
             hold("a");
-            TestProcess waiting = onTerminal(locker("run --wait 2s a -- echo mine"), Map.of("COLUMNS", "24"));
+            TestProcess waiting = onTerminal(locker("run --wait 100ms a -- echo mine"), Map.of("COLUMNS", "24"));
             assertThat(waiting.exitCode()).isEqualTo(75);
             assertThat(waiting.out()).startsWith(ERASE + "locker: 1st in line, h…" + ERASE);
         }
@@ -79,7 +79,7 @@ final class TerminalTest extends CommandTest {
         @CsvSource({"20, 'locker: 1st in lin…'", "24, 'locker: 1st in line, h…'", "0, 'locker: 1st in line, held by '"})
         void isAskedForWhereTheEnvironmentDoesNotTell(int columns, String shown) {
             hold("a");
-            String narrow = "stty cols " + columns + "; " + locker("run --wait 2s a -- echo mine");
+            String narrow = "stty cols " + columns + "; " + locker("run --wait 100ms a -- echo mine");
             TestProcess waiting = onTerminal(narrow, Map.of("COLUMNS", ""));
             assertThat(waiting.exitCode()).isEqualTo(75);
             assertThat(waiting.out()).startsWith(ERASE + shown).contains(shown.endsWith("…") ? shown + ERASE : shown);

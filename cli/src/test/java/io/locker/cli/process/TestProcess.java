@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** A process of a test: its streams as files, its signals, its end. */
 final class TestProcess {
@@ -52,18 +53,22 @@ final class TestProcess {
 
     /** Waits until it has written something to its output. */
     TestProcess awaitOut(String text) {
-        Await.until("output " + text, () -> out().contains(text) || failedEarly());
+        Await.until("output " + text, () -> hasWritten(this::out, text));
         return this;
     }
 
     /** Waits until it has written something to its error stream. */
     TestProcess awaitErr(String text) {
-        Await.until("error stream " + text, () -> err().contains(text) || failedEarly());
+        Await.until("error stream " + text, () -> hasWritten(this::err, text));
         return this;
     }
 
-    private boolean failedEarly() {
-        if (!process.isAlive()) {
+    private boolean hasWritten(Supplier<String> stream, String text) {
+        boolean ended = !process.isAlive(); // asked first, as the text may be its last words
+        if (stream.get().contains(text)) {
+            return true;
+        }
+        if (ended) {
             assertThat(out() + err())
                     .as("words of a process that ended too early")
                     .isEmpty();

@@ -2,7 +2,6 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.Locker;
 import io.locker.testkit.Await;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -49,6 +48,7 @@ final class WaitingTest extends CommandTest {
             TestProcess holder = hold("a");
             TestProcess second =
                     run("a", "--", "sh", "-c", "echo held; exec sleep 60").awaitErr("1st in line, held by ");
+            awaitInQueue("a", second);
             TestProcess third = run("a", "--", "sh", "-c", "echo held").awaitErr("2nd in line, held by ");
             assertThat(third.err()).contains("(pid " + holder.pid() + ", sh)");
             holder.signal("TERM");
@@ -89,23 +89,14 @@ final class WaitingTest extends CommandTest {
         private static final String LOST = "locker: The place in line was lost, and a new one at the end is taken."
                 + " name=a: The session ended while the claim waited";
 
-        /** Waits for the lock, and has its place in the queue. The line that says so may come before. */
-        private TestProcess standsInLine(String... words) {
-            TestProcess waiting = run(words);
-            try (Locker observer = Locker.open(at())) {
-                Await.until(
-                        "a place in the queue",
-                        () -> observer.lock("a").inspect().waiters().stream()
-                                .anyMatch(waiter -> waiter.holder().endsWith(":" + waiting.pid())));
-            }
-            return waiting;
-        }
-
         @Test
         void standsInLineAgainWhenItHadStoodStill() {
             TestProcess holder = hold("a");
-            TestProcess waiting = standsInLine("--ttl", "4s", "a", "--", "echo", "mine");
-            waiting.signal("STOP");
+            TestProcess waiting = awaitInQueue("a", run("--ttl", "4s", "a", "--", "echo", "mine"));
+            try (BlockedDatabase database = new BlockedDatabase(file("locks"))) {
+                database.block(); // stopped in the middle of a write, it would hold up the others
+                waiting.signal("STOP");
+            }
             Await.letPass(Duration.ofSeconds(6));
             TestProcess other =
                     run("a", "--", "sh", "-c", "echo held; exec sleep 60").awaitErr(" in line");
@@ -124,7 +115,7 @@ final class WaitingTest extends CommandTest {
         @Test
         void standsInLineAgainWhenThePlaceCouldNotBeReached() {
             TestProcess holder = hold("a");
-            TestProcess waiting = standsInLine("--ttl", "1s", "a", "--", "echo", "mine");
+            TestProcess waiting = awaitInQueue("a", run("--ttl", "1s", "a", "--", "echo", "mine"));
             try (BlockedDatabase database = new BlockedDatabase(file("locks"))) {
                 database.block();
                 waiting.awaitErr(LOST);
@@ -138,7 +129,7 @@ final class WaitingTest extends CommandTest {
         @Test
         void waitsNoLongerThanItMay() {
             hold("a");
-            TestProcess waiting = standsInLine("--ttl", "1s", "--wait", "4s", "a", "--", "true");
+            TestProcess waiting = awaitInQueue("a", run("--ttl", "1s", "--wait", "4s", "a", "--", "true"));
             waiting.signal("STOP");
             Await.letPass(Duration.ofSeconds(5));
             waiting.signal("CONT");
