@@ -54,6 +54,9 @@ final class LauncherTest extends CommandTest {
                     Files.copy(file, to.resolve(from.relativize(file)));
                 }
             }
+            // The list of sizes names its files, and the launcher fills a cache anew whose list does not fit.
+            Path sizes = to.resolve("sizes");
+            Files.writeString(sizes, Files.readString(sizes).replace(from.toString(), to.toString()));
         }
 
         private void assertRuns() {
