@@ -18,8 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class Ports {
     private static final int FIRST = 12_000;
-    private static final int IN_BLOCK = 200;
-    private static final int BLOCKS = 100;
+    /** More than the tests of a module ask for, so that a stopped server finds its port free when it starts again. */
+    private static final int IN_BLOCK = 1_000;
+
+    private static final int BLOCKS = 20;
 
     /** Is there from the first question on, and for as long as this process. */
     private static final class Mine {

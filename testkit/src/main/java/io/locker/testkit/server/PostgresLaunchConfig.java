@@ -138,7 +138,7 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
         String make = program(instance, primary == 0 ? "initdb" : "pg_basebackup");
         List<String> options = primary == 0
                 ? List.of("-A", "trust", "-U", "postgres", "-E", "UTF8", "--locale=C", "--no-sync", "-D", data)
-                : List.of("-h", LOOPBACK, "-p", "" + primary, "-U", "postgres", "-c", "fast", "-R", "-D", data);
+                : List.of("-h", LOOPBACK, "-p", "" + primary, "-U", "postgres", "-c", "fast", "-N", "-R", "-D", data);
         Path template = TEMPLATES.computeIfAbsent(instance.program(), program -> temporaryDirectory());
         // Copies share their system identifier. A server with a cluster_name gets one of its own.
         boolean copies = primary == 0 && settings.stream().noneMatch(setting -> setting.startsWith("cluster_name="));

@@ -42,6 +42,7 @@ public final class TestServers {
     private static final Map<String, TestServer> SHARED = new TreeMap<>();
     private static final Map<String, Optional<Path>> PROGRAMS = new TreeMap<>();
     private static final Map<String, Use> USES = Collections.synchronizedMap(new TreeMap<>());
+    private static final Map<List<String>, String> VERSIONS = new ConcurrentHashMap<>();
     private static final Set<TestServer> STARTED = ConcurrentHashMap.newKeySet();
 
     static {
@@ -144,9 +145,10 @@ public final class TestServers {
 
     private static String version(ServerLaunchConfig kind) {
         List<String> command = program(kind).map(kind::version).orElseGet(List::of);
-        if (command.isEmpty()) {
-            return "?";
-        }
+        return command.isEmpty() ? "?" : VERSIONS.computeIfAbsent(command, TestServers::askVersion);
+    }
+
+    private static String askVersion(List<String> command) {
         try {
             Process asked =
                     new ProcessBuilder(command).redirectErrorStream(true).start();
