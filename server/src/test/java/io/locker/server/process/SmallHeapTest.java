@@ -1,7 +1,6 @@
 package io.locker.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
@@ -137,10 +136,12 @@ final class SmallHeapTest {
             assertThat(server.isAlive()).isTrue();
 
             server.kill();
-            node.heap = "20m";
-            assertThatThrownBy(server::restart)
-                    .hasMessageContaining("The server ended at its start.")
-                    .hasMessageContaining("locker server: The memory of the node is used up, so it ends");
+            node.heap = "16m";
+            server.launch(); // its port may open before it has read all locks
+            Await.until("the node ends", () -> !server.isAlive());
+            assertThat(server.directory().resolve("server.log"))
+                    .content()
+                    .contains("locker server: The memory of the node is used up, so it ends");
 
             node.heap = "96m";
             server.restart();

@@ -103,7 +103,8 @@ public final class TestServer implements AutoCloseable {
         });
     }
 
-    private void launch() {
+    /** Starts the server on its port and its data, and does not wait. Does nothing while it runs. */
+    public void launch() {
         ServerInstance here = place();
         lock.lock();
         try {
@@ -185,9 +186,11 @@ public final class TestServer implements AutoCloseable {
             if (process == null) {
                 throw new IllegalStateException("The server does not run. kind=" + kind.name());
             }
-            StringBuilder pids = new StringBuilder().append(process.pid());
-            process.descendants().forEach(part -> pids.append(' ').append(part.pid()));
-            run(here, List.of("sh", "-c", "kill -" + name + " " + pids));
+            String kill = "kill -" + name + " ";
+            StringBuilder script = new StringBuilder(kill + process.pid() + " || exit; ");
+            process.descendants()
+                    .forEach(part -> script.append(kill).append(part.pid()).append("; "));
+            run(here, List.of("sh", "-c", script + "true")); // a part may have ended meanwhile
         } finally {
             lock.unlock();
         }
