@@ -25,7 +25,6 @@ import io.locker.spi.Capability;
 import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
 import io.locker.spi.StoreBackend;
-import io.locker.spi.TimeSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -92,7 +91,7 @@ public final class Locker implements AutoCloseable {
     public static Locker using(Backend backend, LockerOptions options) {
         Objects.requireNonNull(backend, "backend");
         Objects.requireNonNull(options, "options");
-        boolean keepsLocks = options.keepsLocks() && options.time().equals(TimeSource.system());
+        boolean keepsLocks = options.keepsLocks() && options.time().followsRealTime();
         LockClient.Settings settings = new LockClient.Settings(
                 options.lease(), options.requestTimeout(), options.holder(), options.time(), keepsLocks);
         if (backend instanceof StoreBackend store) {

@@ -133,8 +133,8 @@ public record LockerOptions(
     }
 
     /**
-     * Sets the clock and the timers, for tests. A client with a clock of its own keeps no locks, because a clock that
-     * stands still would never give them back.
+     * Sets the clock and the timers, for tests. The client keeps locks only if the clock
+     * {@linkplain TimeSource#followsRealTime() follows real time}.
      *
      * @param time such as a virtual clock
      * @return a changed copy

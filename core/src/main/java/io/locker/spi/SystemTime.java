@@ -34,6 +34,11 @@ final class SystemTime implements TimeSource {
     }
 
     @Override
+    public boolean followsRealTime() {
+        return true;
+    }
+
+    @Override
     public Timer at(long atNanos, Runnable task) {
         ScheduledFuture<?> future = timers.schedule(task, Math.max(0, atNanos - nanos()), TimeUnit.NANOSECONDS);
         return () -> future.cancel(false);

@@ -20,6 +20,16 @@ public interface TimeSource {
     long nanos();
 
     /**
+     * Says whether this clock goes on by itself. Only then does a client keep locks, because it gives them back by a
+     * timer.
+     *
+     * @return false unless overridden
+     */
+    default boolean followsRealTime() {
+        return false;
+    }
+
+    /**
      * Runs a task once, not before a moment.
      *
      * @param atNanos when, on this clock; a moment that has passed means at once

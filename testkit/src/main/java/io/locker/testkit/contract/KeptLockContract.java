@@ -23,15 +23,25 @@ import org.junit.jupiter.api.Test;
 abstract class KeptLockContract extends ContractPart {
 
     private static final Duration LEARNING = Duration.ofSeconds(5);
+    private static final Duration QUICK = Duration.ofMillis(25);
 
-    /** Takes the lock until a hold borrows a kept grant. A client keeps nothing where the backend answers slowly. */
+    /**
+     * Takes the lock until a hold borrows a kept grant. A client keeps nothing where the backend answers slowly, and
+     * only that skips the test.
+     */
     private Hold takeKept(DistributedLock lock) throws InterruptedException {
         fixture().requires(Capability.FIFO, Capability.PUSH);
         long begin = System.nanoTime();
+        long last = begin;
+        int quickInARow = 0;
         Hold hold = lock.acquire();
         while (hold.token().handOver() == 0) {
             hold.close();
-            assumeTrue(System.nanoTime() - begin < LEARNING.toNanos(), "The machine is too busy for kept locks.");
+            long now = System.nanoTime();
+            quickInARow = now - last < QUICK.toNanos() ? quickInARow + 1 : 0;
+            last = now;
+            assertThat(quickInARow).as("quick cycles in a row without keeping").isLessThan(100);
+            assumeTrue(now - begin < LEARNING.toNanos(), "The machine is too busy for kept locks.");
             hold = lock.acquire();
         }
         return hold;

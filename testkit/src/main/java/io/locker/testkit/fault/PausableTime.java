@@ -39,6 +39,11 @@ public final class PausableTime implements TimeSource {
     }
 
     @Override
+    public boolean followsRealTime() {
+        return inner.followsRealTime();
+    }
+
+    @Override
     public Timer at(long atNanos, Runnable task) {
         Alarm alarm = new Alarm(atNanos, task);
         alarm.set();
