@@ -180,6 +180,15 @@ public abstract class LockContract {
     }
 
     @Nested
+    @Tag(RunsReducedContract.PROCESSES)
+    class KeeperProcesses extends KeeperProcessContract {
+        @Override
+        ContractFixture fixture() {
+            return fixture;
+        }
+    }
+
+    @Nested
     class JucLock extends JucLockContract {
         @Override
         ContractFixture fixture() {

@@ -9,6 +9,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockTimeoutException;
 import io.locker.testkit.check.ResourceAccess;
 import io.locker.testkit.resource.FencedFile;
+import io.locker.testkit.resource.SharedToken;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -24,7 +26,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * A program that takes locks when told to: one command a line on its standard input, one answer a line on its standard
  * output. Tests start it as a process of its own, and kill and freeze it.
  *
- * <p>Arguments: the address, the lease in milliseconds, the name of the holder. Commands, and their answers:
+ * <p>Arguments: the address, the lease in milliseconds, the name of the holder, and {@code true} if it keeps locks.
+ * Commands, and their answers:
  *
  * <pre>
  * acquire NAME MILLIS      waiting NAME, then held NAME TOKEN | late NAME | failed NAME WHY
@@ -34,6 +37,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * release NAME             released NAME | already-lost NAME | failed NAME WHY
  * hammer NAME MILLIS THREADS FILE RECORDS [ticket]
  *                          hammered NAME HOLDS | failed NAME WHY
+ * loop NAME FILE           looping NAME
+ * stop NAME                stopped NAME clean | stopped NAME WHY
  * quit                     bye
  * </pre>
  *
@@ -45,6 +50,7 @@ public final class LockTaker implements AutoCloseable {
     private final String holder;
     private final PrintStream out = System.out;
     private final Map<String, Hold> holds = new ConcurrentHashMap<>();
+    private final Map<String, AcquireLoop> loops = new ConcurrentHashMap<>();
     private final Map<String, FencedFile> files = new ConcurrentHashMap<>();
 
     private LockTaker(Locker locker, String holder) {
@@ -55,13 +61,15 @@ public final class LockTaker implements AutoCloseable {
     /**
      * Runs the program.
      *
-     * @param arguments the address, the lease in milliseconds, the name of the holder
+     * @param arguments the address, the lease in milliseconds, the name of the holder, whether it keeps locks
      * @throws IOException if the input cannot be read
      */
     public static void main(String[] arguments) throws IOException {
         Duration lease = Duration.ofMillis(Long.parseLong(arguments[1]));
-        LockerOptions options =
-                LockerOptions.defaults().withKeptLocks(false).withLease(lease).withHolder(arguments[2]);
+        LockerOptions options = LockerOptions.defaults()
+                .withKeptLocks(arguments.length > 3 && Boolean.parseBoolean(arguments[3]))
+                .withLease(lease)
+                .withHolder(arguments[2]);
         try (LockTaker taker = new LockTaker(RetryingClientOpener.patiently(arguments[0], options), arguments[2]);
                 BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))) {
             taker.say("ready");
@@ -90,6 +98,10 @@ public final class LockTaker implements AutoCloseable {
                 case "write" -> write(name, command[2]);
                 case "release" -> release(name);
                 case "hammer" -> hammer(name, command);
+                case "loop" -> loop(name, Path.of(command[2]));
+                case "stop" ->
+                    say("stopped " + name + " "
+                            + Objects.requireNonNull(loops.remove(name)).stop());
                 default -> say("failed " + name + " The command is not known. command=" + command[0]);
             }
         } catch (LockException e) {
@@ -143,6 +155,11 @@ public final class LockTaker implements AutoCloseable {
             case RELEASED -> say("released " + name);
             case ALREADY_LOST -> say("already-lost " + name);
         }
+    }
+
+    private void loop(String name, Path file) {
+        loops.put(name, new AcquireLoop(locker.lock(name), new SharedToken(file)));
+        say("looping " + name);
     }
 
     private void hammer(String name, String[] command) {

@@ -56,6 +56,22 @@ public final class TakerProcess implements AutoCloseable {
      * @return the process, which may not be ready yet
      */
     public static TakerProcess start(String address, String holder, Duration lease) {
+        return start(address, holder, lease, false);
+    }
+
+    /**
+     * Starts a process whose client keeps locks that it takes again and again.
+     *
+     * @param address where the locks are
+     * @param holder the name of the holder
+     * @param lease the lease of its holds
+     * @return the process, which may not be ready yet
+     */
+    public static TakerProcess startKeeping(String address, String holder, Duration lease) {
+        return start(address, holder, lease, true);
+    }
+
+    private static TakerProcess start(String address, String holder, Duration lease, boolean keepsLocks) {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx96m",
@@ -66,7 +82,8 @@ public final class TakerProcess implements AutoCloseable {
                 LockTaker.class.getName(),
                 address,
                 Long.toString(lease.toMillis()),
-                holder);
+                holder,
+                Boolean.toString(keepsLocks));
         builder.redirectErrorStream(true);
         try {
             return new TakerProcess(holder, builder.start());

@@ -1,0 +1,61 @@
+package io.locker.testkit.resource;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+
+/**
+ * The greatest token so far, in memory that processes share. Unlike a {@link FencedFile} it takes no lock, so a process
+ * may be frozen at any moment, and it keeps up with a million holds a second.
+ */
+public final class SharedToken {
+    private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
+    private final ByteBuffer memory;
+
+    /**
+     * Maps a file into memory, and creates it if it is missing.
+     *
+     * @param file the same for all processes
+     */
+    public SharedToken(Path file) {
+        try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE)) {
+            memory = channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Returns the greatest token so far.
+     *
+     * @return 0 before the first
+     */
+    public long greatest() {
+        return (long) LONGS.getVolatile(memory, 0);
+    }
+
+    /**
+     * Takes a token if it is greater than all before it.
+     *
+     * @param token the token of a hold
+     * @return whether it was greater
+     */
+    public boolean raiseTo(long token) {
+        for (long before = greatest(); before < token; before = greatest()) {
+            if (LONGS.compareAndSet(memory, 0, before, token)) {
+                return true;
+            }
+        }
+        return false;
+    }
+}
