@@ -239,6 +239,9 @@ final class ClientHold {
     void lose(Loss.Reason reason, String detail) {
         handle.stopKeeping();
         Loss told = new Loss(reason, name(), token, detail);
+        if (loss == null && state.get() == State.HELD) {
+            loss = told; // whoever sees the new state must find a reason
+        }
         if (state.compareAndSet(State.HELD, State.LOST)) {
             loss = told;
             over();
