@@ -175,7 +175,8 @@ public interface Hold extends AutoCloseable {
      *
      * @param text at most 4,000 characters, without half a surrogate pair
      * @param keepFor how long it is kept after now by the store's clock, also when nobody holds the lock, ten years at
-     *     most; then it takes no space any more. Zero keeps it for as long as somebody holds the lock or awaits it
+     *     most; then it takes no space any more. Zero keeps it for as long as somebody holds the lock or stands in its
+     *     queue
      * @throws IllegalArgumentException if the text or the time is out of these bounds; nothing was attached
      * @throws NotPermittedException if the value is to be kept and the backend has no time of its own (capability
      *     {@code STORE_TIME})

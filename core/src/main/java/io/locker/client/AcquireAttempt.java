@@ -272,7 +272,7 @@ final class AcquireAttempt {
             hold.lose(Loss.Reason.CLOSED, "");
         } else if (!hold.isValid()) {
             fail(hold.tooLate());
-            client.threads().request(hold::close);
+            client.releaseInBackground(hold);
         } else if (!ticketNumber.isDone()) {
             client.threads().requestOrRun(() -> drawAnew(hold));
         } else {
@@ -283,7 +283,7 @@ final class AcquireAttempt {
     /** Ends with a hold, or releases one that comes too late. */
     void complete(ClientHold hold) {
         if (!done.complete(Optional.of(hold))) {
-            client.threads().request(hold::close);
+            client.releaseInBackground(hold);
         }
     }
 

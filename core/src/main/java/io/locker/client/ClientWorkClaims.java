@@ -117,7 +117,7 @@ final class ClientWorkClaims implements WorkClaims {
                 outcome.complete(new ClaimOutcome.Granted(new HeldTurn(from, hold)));
             } else {
                 fail(hold.tooLate());
-                client.threads().request(hold::close);
+                client.releaseInBackground(hold);
             }
         }
 

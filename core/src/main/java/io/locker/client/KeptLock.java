@@ -246,7 +246,7 @@ final class KeptLock {
             end();
             spent.handle().driver().driveLater();
             if (next != null) {
-                client.threads().request(next::close);
+                client.releaseInBackground(next);
             }
         });
         attempt.start();
@@ -275,7 +275,7 @@ final class KeptLock {
             }
             ended = true;
             if (period.end() == Phase.UNUSED) {
-                client.threads().request(Objects.requireNonNull(grant)::close);
+                client.releaseInBackground(Objects.requireNonNull(grant));
             }
             KeptHold last = borrower;
             if (last != null) {

@@ -329,9 +329,15 @@ public final class LockClient implements AutoCloseable {
                 : names.stream().map(this::inspect).toList();
     }
 
+    /** Nobody waits for the answer: during an outage that would take the threads which reconnect and retry. */
+    void releaseInBackground(ClientHold hold) {
+        threads().request(() -> hold.endBy(Runnable::run));
+    }
+
     LockInfo breakHolds(LockName name, String reason) {
         LockInfo before = inspect(name);
-        if (before.holders().stream().anyMatch(KeptLockRecall::mayBeUnused) && recall(name)) {
+        if (before.holders().stream().anyMatch(KeptLockRecall::mayBeUnused)
+                && (recall(name) || hasPassedOn(name, before))) {
             return before;
         }
         BackendAdapter adapter = adapterOf(name);
@@ -350,6 +356,13 @@ public final class LockClient implements AutoCloseable {
                     "The backend did not answer in time, and the lock may be broken later. name=" + name.value(), null);
         }
         return before;
+    }
+
+    /** During a recall the lock may go to an earlier waiter, and the break is not meant for that one. */
+    private boolean hasPassedOn(LockName name, LockInfo before) {
+        String keeper = before.holders().get(0).session();
+        return inspect(name).holders().stream()
+                .noneMatch(holder -> holder.isKept() && holder.session().equals(keeper));
     }
 
     /**

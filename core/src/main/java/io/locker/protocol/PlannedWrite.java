@@ -244,12 +244,29 @@ final class PlannedWrite {
     Set<String> holdersToWake(Set<String> own) {
         Set<String> wake = new TreeSet<>();
         if (decoded.coming().waiting() == 0 && any(step -> step.pending.acquires())) {
-            decoded.coming()
-                    .grants()
-                    .forEach(grant -> wake.add(session(grant.claim().id())));
+            wake.addAll(holders(decoded));
             wake.removeAll(own);
         }
         return wake;
+    }
+
+    /** The keepers in the answer to a post that it did not wake, because it was planned on an older record. */
+    Set<String> missedKeepers(DecodedRecord answer, Set<String> own) {
+        if (need != RequiredStep.POST || !answer.coming().hasKeptGrant()) {
+            return Set.of();
+        }
+        Set<String> missed = holders(answer);
+        missed.removeAll(holders(decoded));
+        missed.removeAll(own);
+        return missed;
+    }
+
+    private static Set<String> holders(DecodedRecord lock) {
+        Set<String> sessions = new TreeSet<>();
+        lock.coming()
+                .grants()
+                .forEach(grant -> sessions.add(session(grant.claim().id())));
+        return sessions;
     }
 
     private static String session(ClaimId id) {

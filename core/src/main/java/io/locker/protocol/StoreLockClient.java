@@ -67,6 +67,7 @@ public final class StoreLockClient {
     private @Nullable BackendRequest inFlight;
     private @Nullable PlannedWrite drafted;
 
+    private Set<String> missedKeepers = Set.of();
     private boolean mustRead;
     private boolean woken;
     private boolean looking;
@@ -201,6 +202,11 @@ public final class StoreLockClient {
         if (callsForWrite()) {
             return write(plan(List.of(), now));
         }
+        if (!missedKeepers.isEmpty()) {
+            BackendRequest recall = new BackendRequest.Post(name, List.of(), missedKeepers);
+            missedKeepers = Set.of();
+            return recall;
+        }
         if (buryNext) {
             buryNext = false;
             Set<String> suspects =
@@ -310,6 +316,8 @@ public final class StoreLockClient {
                         : ((BackendResponse.CurrentRecord) seen).record());
         if (draft != null) {
             draft.markAnswered();
+            Set<String> missed = draft.missedKeepers(decoded, claims.sessions());
+            missedKeepers = missed.isEmpty() ? missedKeepers : missed;
             if (written || seen instanceof BackendResponse.CurrentRecord) {
                 finish(draft, written ? PendingOperation.RequiredStep.WRITE : PendingOperation.RequiredStep.POST);
             } else {
@@ -389,7 +397,12 @@ public final class StoreLockClient {
         if (inFlight != null) {
             return now + settings.pace().holding();
         }
-        if (pendingOperations.anyIsUrgent() || mustRead || woken || buryNext || callsForWrite()) {
+        if (pendingOperations.anyIsUrgent()
+                || mustRead
+                || woken
+                || buryNext
+                || !missedKeepers.isEmpty()
+                || callsForWrite()) {
             return resumeAt;
         }
         if (pendingOperations.anyMayWait()) {

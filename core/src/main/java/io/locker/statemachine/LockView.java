@@ -125,15 +125,6 @@ public abstract sealed class LockView permits LockTransitions {
     }
 
     /**
-     * Returns whether only a {@linkplain Grant#isKept() kept grant} is in the way of a new claim.
-     *
-     * @return whether a claim that queues may get the lock at once
-     */
-    public final boolean isKept() {
-        return waiting() == 0 && hasKeptGrant();
-    }
-
-    /**
      * Returns whether the lock has a kept grant, whoever waits for it.
      *
      * @return whether it has

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.ClaimObserver;
 import io.locker.api.DistributedLock;
 import io.locker.api.FencingToken;
@@ -25,18 +26,25 @@ import io.locker.protocol.KeptGrant;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
+import io.locker.spi.UncontendedRelease;
 import io.locker.statemachine.ClaimOrigin;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The clock stands still unless a test moves it, so only a recall or the test ends a period of keeping. */
 class KeptLocksTest {
@@ -57,9 +65,15 @@ class KeptLocksTest {
     private final DistributedLock other = plain.lock(NAME, LockMode.EXCLUSIVE);
 
     private LockClient client(boolean keeps) {
-        return new LockClient(
-                (StoreBackend) new MemoryBackendProvider().open(new OpenRequest(address, ofSeconds(60), time)),
-                new LockClient.Settings(ofSeconds(30), ofSeconds(60), "me", time, keeps));
+        return client(store(), keeps);
+    }
+
+    private LockClient client(StoreBackend store, boolean keeps) {
+        return new LockClient(store, new LockClient.Settings(ofSeconds(30), ofSeconds(60), "me", time, keeps));
+    }
+
+    private StoreBackend store() {
+        return (StoreBackend) new MemoryBackendProvider().open(new OpenRequest(address, ofSeconds(60), time));
     }
 
     private static void takeOften(DistributedLock taken, AcquireOptions options) throws InterruptedException {
@@ -197,6 +211,92 @@ class KeptLocksTest {
         Hold next = other.acquire();
         assertThat(lock.tryAcquire()).isEmpty();
         next.close();
+    }
+
+    @Test
+    void aBreakSparesTheWaiterThatGotTheLockDuringItsRecall() throws Exception {
+        Hold hold = borrow();
+        try (LockClient third = client(false)) {
+            CompletableFuture<Hold> turn = third.lock(NAME, LockMode.EXCLUSIVE).acquireAsync();
+            await(() -> other.inspect().waiters().size() == 1);
+            CompletableFuture<LockInfo> broken = CompletableFuture.supplyAsync(() -> other.breakHolds("stuck"));
+            await(() -> other.inspect().waiters().size() == 2);
+
+            hold.close();
+            Hold next = turn.get();
+            time.advance(ofMillis(ClaimOrigin.RECALL_MILLIS));
+            broken.get();
+
+            assertThat(next.release()).isEqualTo(Release.RELEASED);
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void aWaiterThatLastSawAnotherHolderWakesTheKeeper() throws Exception {
+        try (LockClient third = client(false)) {
+            Hold earlier = third.lock(NAME, LockMode.EXCLUSIVE).acquire();
+            assertThat(other.tryAcquire()).isEmpty();
+            earlier.close();
+        }
+        Hold kept = borrow();
+        kept.close();
+
+        try (Hold next = other.acquire()) {
+            assertThat(next.token()).isGreaterThan(kept.token());
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void locksThatAreGivenBackDuringAnOutageHoldUpNoOtherRequest() throws Exception {
+        AtomicBoolean down = new AtomicBoolean();
+        Set<LockName> refused = ConcurrentHashMap.newKeySet();
+        StoreBackend real = store();
+        InvocationHandler outage = (proxy, method, arguments) -> {
+            if (down.get() && arguments != null && arguments[0] instanceof UncontendedRelease release) {
+                refused.add(release.name());
+                throw new BackendUnavailableException("The store is down.", null);
+            }
+            return method.invoke(real, arguments);
+        };
+        Object flaky = Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {StoreBackend.class}, outage);
+        try (LockClient client = client((StoreBackend) flaky, true)) {
+            for (int i = 0; i < 10; i++) {
+                takeOften(client.lock(new LockName("kept/" + i), LockMode.EXCLUSIVE), USUAL);
+            }
+            down.set(true);
+            try {
+                time.advance(ofNanos(KeptGrant.IDLE));
+                await(() -> refused.size() == 10);
+            } finally {
+                down.set(false);
+                await(() -> {
+                    time.advance(ofMillis(10));
+                    return real.names("", "", 1).isEmpty();
+                });
+            }
+            assertThat(client.lock(NAME, LockMode.EXCLUSIVE)
+                            .acquireAsync()
+                            .get()
+                            .release())
+                    .isEqualTo(Release.RELEASED);
+        }
+    }
+
+    @Test
+    void watchesNoMoreLocksThanItsLimitUntilOthersAreIdle() throws Exception {
+        for (int i = 0; i < KeptLocks.MOST; i++) {
+            keeper.lock(new LockName("other/" + i), LockMode.EXCLUSIVE)
+                    .acquire()
+                    .close();
+        }
+
+        takeOften(lock, USUAL);
+        assertThat(isFree()).isTrue();
+
+        time.advance(ofNanos(KeptGrant.IDLE));
+        borrow().close();
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.locker.server.log.LogStatus;
 import io.locker.server.log.ReplicatedLog;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.LockTable;
-import io.locker.statemachine.LockView;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -170,8 +169,11 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
      */
     public CompletableFuture<Boolean> isKept(LockName name) {
         CompletableFuture<Boolean> kept = new CompletableFuture<>();
-        submit(() -> kept.complete(
-                core.served().table().lock(name).filter(LockView::isKept).isPresent()));
+        submit(() -> kept.complete(core.served()
+                .table()
+                .lock(name)
+                .filter(lock -> lock.waiting() == 0 && lock.hasKeptGrant())
+                .isPresent()));
         return kept;
     }
 

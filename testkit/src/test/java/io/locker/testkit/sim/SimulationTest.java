@@ -21,7 +21,7 @@ final class SimulationTest {
     class ManySeeds {
 
         @Test
-        void nothingHappensThatMustNot() {
+        void muchHappensAndNothingThatMustNot() {
             long start = System.nanoTime();
             Tally tally = new SimulationBatch(0, SEEDS).run();
             System.out.println(tally.summary(Duration.ofNanos(System.nanoTime() - start)));
@@ -31,16 +31,10 @@ final class SimulationTest {
                     .map(seed -> new Simulation(seed).report())
                     .toList();
             assertThat(tally.bad()).as(String.join("\n\n", reports)).isEmpty();
-        }
-
-        @Test
-        void muchHappens() {
-            Tally tally = new SimulationBatch(0, 500).run();
-
-            assertThat(tally.counts().grants()).isGreaterThan(500 * 10);
-            assertThat(tally.counts().faults()).isGreaterThan(500);
+            assertThat(tally.counts().grants()).isGreaterThan(SEEDS * 10);
+            assertThat(tally.counts().faults()).isGreaterThan(SEEDS);
             assertThat(tally.counts().nanos())
-                    .isGreaterThan(Duration.ofMinutes(20).toNanos());
+                    .isGreaterThan(SEEDS * Duration.ofMillis(2_400).toNanos());
         }
     }
 
@@ -50,7 +44,7 @@ final class SimulationTest {
          * What the first seeds amount to, on every Java. A change of the protocol, the machine or the worlds changes
          * it; take over what this test says then.
          */
-        private static final long HASH = 4082188174276483580L;
+        private static final long HASH = 6927777543066244146L;
 
         private static final SimulationBatch FIRST = new SimulationBatch(0, 200);
 
