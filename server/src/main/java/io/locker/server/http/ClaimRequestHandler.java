@@ -99,18 +99,16 @@ final class ClaimRequestHandler implements SessionListener {
             operation = operation.recalling();
         }
         HttpSessionId session = operation.session();
-        CompletableFuture<Reply> opened = session.ofOneHold()
-                ? connection.reply(
-                        loop(),
-                        new Command.OpenSession(
-                                session.id(), wanted.how().origin().holder(), session.leaseMicros()))
-                : CompletableFuture.completedFuture(Reply.DONE);
-        CompletableFuture<CommandExecuted> asked =
-                connection.execute(loop(), ClaimController.acquire(wanted, operation.mayWait()));
-        opened.thenCombine(
-                        asked,
-                        (open, replied) -> open instanceof Reply.Done ? replied : new CommandExecuted(0, open, null))
-                .whenComplete(then(this::acquired));
+        List<Command> commands = new ArrayList<>();
+        if (session.ofOneHold()) {
+            commands.add(
+                    new Command.OpenSession(session.id(), wanted.how().origin().holder(), session.leaseMicros()));
+        }
+        commands.add(ClaimController.acquire(wanted, operation.mayWait()));
+        connection.executeAsListener(id(), this, commands).stream()
+                .reduce((opened, asked) -> opened.thenCombine(
+                        asked, (open, replied) -> open.reply() instanceof Reply.Done ? replied : open))
+                .ifPresent(answer -> answer.whenComplete(then(this::acquired)));
     }
 
     /** Sees how a claim stands that was made before. */

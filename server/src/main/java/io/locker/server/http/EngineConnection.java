@@ -112,6 +112,12 @@ final class EngineConnection implements MessageSink {
         return one.answer();
     }
 
+    private CompletableFuture<ServiceMessage.CommandExecuted> queue(EventExecutor loop, Command command) {
+        return queue(loop, id -> new ServiceCall.ExecuteCommand(id, command), true)
+                .answer()
+                .thenApply(ServiceMessage.CommandExecuted.class::cast);
+    }
+
     private PendingCall queue(EventExecutor loop, LongFunction<ServiceCall> call, boolean mayChange) {
         CompletableFuture<ServiceMessage.Response> answer = new CompletableFuture<>();
         PendingCall one = new PendingCall(loop, call, answer);
@@ -155,6 +161,25 @@ final class EngineConnection implements MessageSink {
     }
 
     /**
+     * Asks for commands that make a claim, unless another one has begun to listen to it. That one may have given the
+     * claim up already, and nobody would end it a second time.
+     *
+     * @return an answer for each command; none if the listener was replaced
+     */
+    List<CompletableFuture<ServiceMessage.CommandExecuted>> executeAsListener(
+            ClaimId claim, SessionListener listener, List<Command> commands) {
+        List<CompletableFuture<ServiceMessage.CommandExecuted>> answers = new ArrayList<>();
+        claims.computeIfPresent(claim, (same, present) -> {
+            if (present.equals(listener)) {
+                commands.forEach(command -> answers.add(queue(listener.loop(), command)));
+            }
+            return present;
+        });
+        outgoing.work();
+        return answers;
+    }
+
+    /**
      * Gives a claim up, unless another one listens to it by now. What that one asks for comes after the command, so
      * that it cannot take away what the other one was told.
      *
@@ -166,9 +191,8 @@ final class EngineConnection implements MessageSink {
             if (!present.equals(listener)) {
                 return present;
             }
-            queue(listener.loop(), id -> new ServiceCall.ExecuteCommand(id, command), true)
-                    .answer()
-                    .thenApply(answer -> ((ServiceMessage.CommandExecuted) answer).reply())
+            queue(listener.loop(), command)
+                    .thenApply(ServiceMessage.CommandExecuted::reply)
                     .whenComplete((value, failure) -> {
                         if (failure != null) {
                             reply.completeExceptionally(failure);
