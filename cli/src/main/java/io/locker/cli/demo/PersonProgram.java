@@ -33,6 +33,9 @@ public final class PersonProgram {
 
     private static final Duration LEASE = Duration.ofSeconds(10);
 
+    /** With a time to wait, an acquire tries again when a busy machine lets its short lease end. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
     private final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     private final PrintStream out;
     private final String name;
@@ -83,7 +86,7 @@ public final class PersonProgram {
         while (left > 0) {
             tell(Kind.WAITS, "");
             Hold hold = locker.lock(task.lock)
-                    .acquire(AcquireOptions.defaults().lease(lease).purpose(name));
+                    .acquire(AcquireOptions.within(PATIENCE).lease(lease).purpose(name));
             lease = LEASE;
             String token = hold.token().toString();
             tell(Kind.GRANTED, token);

@@ -118,8 +118,11 @@ final class Acquisition {
             try {
                 return awaitTurn();
             } catch (BackendUnavailableException | OutcomeUnknownException lost) {
-                if (isOver() || !RetryDeadline.mayPass(lost)) {
+                if (!RetryDeadline.mayPass(lost) || (isOver() && !isInLine)) {
                     throw lost;
+                }
+                if (isOver()) {
+                    return lastLook();
                 }
                 line.clear();
                 patience.tell(
@@ -172,6 +175,7 @@ final class Acquisition {
     }
 
     private Hold lastLook() throws InterruptedException {
+        isInLine = false;
         try {
             return target.acquire(how().waitAtMost(Duration.ZERO));
         } catch (LockTimeoutException late) {
