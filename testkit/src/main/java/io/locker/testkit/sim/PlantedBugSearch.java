@@ -36,7 +36,17 @@ public record PlantedBugSearch(PlantedBug bug, WorldKind world, Set<CheckedPrope
      * Runs seed after seed until the bug is noticed; fails if it never is, or by a checker that watches over others.
      */
     public void run() {
-        for (long seed = 0; seed < MOST_SEEDS; seed++) {
+        runFrom(0);
+    }
+
+    /**
+     * Searches the same seeds in another order, to save time on a rare bug.
+     *
+     * @param first the seed that is likely to find it
+     */
+    public void runFrom(long first) {
+        for (long tried = 0; tried < MOST_SEEDS; tried++) {
+            long seed = (first + tried) % MOST_SEEDS;
             Simulation simulation = new Simulation(world, seed, EnumSet.of(bug));
             RuntimeException failure = simulation.run().failure();
             if (failure != null) {

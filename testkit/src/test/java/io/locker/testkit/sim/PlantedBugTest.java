@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.testkit.sim.world.PlantedBug;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class PlantedBugTest {
     private static final int LEAST_BUGS = 25;
+
+    /** Where the search for rare bugs begins. A seed that has gone stale only costs time. */
+    private static final Map<PlantedBug, Integer> FIRST_SEEDS = Map.of(
+            PlantedBug.UNFLUSHED_RELEASE_FORGOTTEN,
+            836,
+            PlantedBug.EXPIRY_UNCHECKED,
+            175,
+            PlantedBug.LEASE_FROM_REPLY,
+            264,
+            PlantedBug.UNKNOWN_TAKEN_FOR_FAILED,
+            188,
+            PlantedBug.ORPHAN_KEPT,
+            188);
 
     static List<PlantedBugSearch> table() {
         return List.of(
@@ -105,7 +119,7 @@ final class PlantedBugTest {
     @ParameterizedTest
     @MethodSource({"table", "hosts"})
     void isFound(PlantedBugSearch search) {
-        search.run();
+        search.runFrom(FIRST_SEEDS.getOrDefault(search.bug(), 0));
     }
 
     @Test

@@ -100,6 +100,7 @@ final class SimulationPageTest {
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.replaceAll(word -> word.replace(':', File.pathSeparatorChar));
+        words.add(1, "-XX:TieredStopAtLevel=1");
         Process process = new ProcessBuilder(words)
                 .directory(ROOT.toFile())
                 .redirectErrorStream(true)
