@@ -43,8 +43,12 @@ final class ElectionScene implements AutoCloseable {
     Locker client() {
         OpenRequest request = new OpenRequest(BackendUri.parse(address), Duration.ofSeconds(5), time);
         StoreBackend store = gate(StoreBackend.class, new MemoryBackendProvider().open(request));
-        Locker client =
-                Locker.using(store, LockerOptions.defaults().withLease(LEASE).withRequestTimeout(LEASE).withTime(time));
+        Locker client = Locker.using(
+                store,
+                LockerOptions.defaults()
+                        .withLease(LEASE)
+                        .withRequestTimeout(LEASE)
+                        .withTime(time));
         clients.add(client);
         pulses.add(client.lock("pulse/" + clients.size()).tryAcquire().orElseThrow());
         return client;

@@ -17,8 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 class GuardedOrdersTest {
     /** With a time to wait, the client asks again if so short a lease ends before the grant. */
-    private static final AcquireOptions SHORT_LEASE =
-            AcquireOptions.within(Await.EVENTUALLY).lease(Duration.ofMillis(100)).withoutRenewal();
+    private static final AcquireOptions SHORT_LEASE = AcquireOptions.within(Await.EVENTUALLY)
+            .lease(Duration.ofMillis(100))
+            .withoutRenewal();
 
     private final MemoryTestStore testStore = new MemoryTestStore();
     private GuardedOrders orders;

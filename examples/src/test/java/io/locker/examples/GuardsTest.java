@@ -31,8 +31,9 @@ import redis.clients.jedis.RedisClient;
 /** The guards in the documents: each lets the holder in, and refuses one that comes too late. */
 class GuardsTest {
     /** With a time to wait, the client asks again if so short a lease ends before the grant. */
-    private static final AcquireOptions SHORT_LEASE =
-            AcquireOptions.within(Await.EVENTUALLY).lease(Duration.ofMillis(100)).withoutRenewal();
+    private static final AcquireOptions SHORT_LEASE = AcquireOptions.within(Await.EVENTUALLY)
+            .lease(Duration.ofMillis(100))
+            .withoutRenewal();
 
     private final MemoryTestStore testStore = new MemoryTestStore();
 

@@ -35,8 +35,7 @@ final class RabbitRetentionTest {
     }
 
     private LogBackend open() {
-        return RabbitTestStream.open(
-                testStream.uri() + "&maxBytes=" + RabbitAddress.LEAST_BYTES, Await.SOON);
+        return RabbitTestStream.open(testStream.uri() + "&maxBytes=" + RabbitAddress.LEAST_BYTES, Await.SOON);
     }
 
     private void fill(long made) {

@@ -24,7 +24,8 @@ final class RabbitStreamSetupTest {
     }
 
     private void refused(String... words) {
-        assertThatThrownBy(() -> RabbitTestStream.open(testStream.uri(), Await.SOON).close())
+        assertThatThrownBy(() ->
+                        RabbitTestStream.open(testStream.uri(), Await.SOON).close())
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageContainingAll(words)
                 .hasMessageContaining("stream=" + testStream.stream());

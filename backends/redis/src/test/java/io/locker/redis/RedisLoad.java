@@ -141,7 +141,9 @@ final class RedisLoad implements AutoCloseable {
             List<ObservedHold> inOrder = new ArrayList<>(holds.get(lock));
             assertThat(MutualExclusion.atResource(resources.get(lock).accesses()))
                     .isEmpty();
-            assertThat(TokenOrder.afterLosses(inOrder.stream().map(this::backdated).toList())).isEmpty();
+            assertThat(TokenOrder.afterLosses(
+                            inOrder.stream().map(this::backdated).toList()))
+                    .isEmpty();
             assertThat(inOrder).extracting(ObservedHold::token).doesNotHaveDuplicates();
             overlaps += MutualExclusion.inTime(inOrder).size();
             refused += (int) resources.get(lock).accesses().stream()

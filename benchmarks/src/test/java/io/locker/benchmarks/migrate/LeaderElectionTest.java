@@ -50,7 +50,8 @@ class LeaderElectionTest {
     }
 
     private Locker client(String holder) {
-        Locker client = Locker.open(place, LockerOptions.defaults().withLease(Duration.ofMinutes(1)).withHolder(holder));
+        Locker client = Locker.open(
+                place, LockerOptions.defaults().withLease(Duration.ofMinutes(1)).withHolder(holder));
         clients.add(client);
         return client;
     }

@@ -48,7 +48,8 @@ final class JoinedNodeTest {
                 assertThat(locker.lock("b").acquire().token()).isGreaterThan(hold.token());
                 assertThat(hold.isValid()).isTrue();
                 String leaderUrl = "\"leaderUrl\":\"http://" + joined.http() + "\"";
-                Await.until("the first node says " + leaderUrl, () -> cluster(first).contains(leaderUrl));
+                Await.until(
+                        "the first node says " + leaderUrl, () -> cluster(first).contains(leaderUrl));
             }
         }
     }

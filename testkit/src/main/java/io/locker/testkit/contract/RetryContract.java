@@ -402,12 +402,16 @@ abstract class RetryContract extends ContractPart {
     @DetectsKnownFault("U18")
     void aLateAnswerNamesTheHolderOfATakenLock() throws Exception {
         Client client = slow("b");
+        client.faults().delayReplies(SHORT.multipliedBy(3)); // well below the second that an explanation may take
         Hold hold = take(fixture().client("a"));
 
         LockTimeoutException late = catchThrowableOfType(
                 LockTimeoutException.class, () -> lockOf(client).acquire(within(SHORT)));
 
         client.faults().delayReplies(Duration.ZERO);
+        if (late.seen().holders().isEmpty()) {
+            throw new Await.OutOfTime("The client gave up on its question who holds the lock.", late);
+        }
         assertThat(late.seen().holders())
                 .singleElement()
                 .satisfies(seen -> assertThat(seen.holder()).isEqualTo("a"));

@@ -41,7 +41,9 @@ final class LogJoiningTest {
     private final Locker first = client();
 
     private Locker client() {
-        return Locker.using(log.open(), LockerOptions.defaults().withLease(Duration.ofMinutes(1)).withKeptLocks(false));
+        return Locker.using(
+                log.open(),
+                LockerOptions.defaults().withLease(Duration.ofMinutes(1)).withKeptLocks(false));
     }
 
     @AfterEach

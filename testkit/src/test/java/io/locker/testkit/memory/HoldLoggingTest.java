@@ -65,7 +65,8 @@ class HoldLoggingTest {
     }
 
     private Locker client() {
-        Locker opened = Locker.open("memory:hold-log-" + name.replace('/', '-'),
+        Locker opened = Locker.open(
+                "memory:hold-log-" + name.replace('/', '-'),
                 LockerOptions.defaults().withLease(Duration.ofMinutes(1)));
         clients.add(opened);
         return opened;

@@ -229,7 +229,10 @@ final class PostgresStandbyTest {
                 Await.until("waits are ended, and the grant is in the table", () -> {
                     String end = "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'";
                     return ended.addAndGet(testSchema.look(end).size()) > 5
-                            && testSchema.look("select document from SCHEMA.locker_lock").size() == 1;
+                            && testSchema
+                                            .look("select document from SCHEMA.locker_lock")
+                                            .size()
+                                    == 1;
                 });
 
                 assertThat(turn.isDone() && !turn.isCompletedExceptionally()).isFalse();
