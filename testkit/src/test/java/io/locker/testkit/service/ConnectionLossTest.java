@@ -189,7 +189,7 @@ final class ConnectionLossTest {
     void anUncontendedLockCostsOneCallEach() throws Exception {
         PausableTime time = new PausableTime(TimeSource.system());
         FaultyService counted = new FaultyService(service.open(), time);
-        try (Locker client = Locker.using(counted, OPTIONS.withTime(time))) {
+        try (Locker client = Locker.using(counted, OPTIONS.withTime(time).withKeptLocks(false))) {
             take(client).release();
             long before = counted.faults().calls().roundTrips();
 
