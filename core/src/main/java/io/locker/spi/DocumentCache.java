@@ -1,12 +1,15 @@
 package io.locker.spi;
 
+import io.locker.api.LockException;
 import io.locker.api.LockName;
+import io.locker.api.OutcomeUnknownException;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +66,25 @@ public final class DocumentCache {
         LockRecord record = known == null ? answer : known.restore(answer);
         remember(name, record == null ? LockRecord.ABSENT : record);
         return Optional.ofNullable(record);
+    }
+
+    /**
+     * Makes the record from the store's answer to a post, which has been carried out.
+     *
+     * @param name the lock
+     * @param known what the answer refers to; null if it has the document itself
+     * @param answer the answer
+     * @param readWhole reads the record, on this thread, if the answer is not enough
+     * @return the record
+     * @throws OutcomeUnknownException if that read fails; the post must not be repeated
+     */
+    public LockRecord resolvePosted(
+            LockName name, @Nullable KnownDocument known, LockRecord answer, Supplier<LockRecord> readWhole) {
+        try {
+            return resolve(name, known, answer).orElseGet(readWhole);
+        } catch (LockException e) {
+            throw new OutcomeUnknownException("The lock could not be read after a post. name=" + name.value(), e);
+        }
     }
 
     private void remember(LockName name, LockRecord record) {

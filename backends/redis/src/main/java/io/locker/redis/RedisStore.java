@@ -49,14 +49,6 @@ final class RedisStore {
         return documents.resolve(name, known, answer).orElseGet(() -> read(name, null));
     }
 
-    private LockRecord resolvePosted(LockName name, @Nullable KnownDocument known, LockRecord answer) {
-        try {
-            return resolve(name, known, answer);
-        } catch (LockException e) {
-            throw new OutcomeUnknownException("The lock could not be read after a post. name=" + name.value(), e);
-        }
-    }
-
     private LockRecord read(LockName name, @Nullable KnownDocument known) {
         LockRecord answer = link.run(Repeatability.REPEATABLE, (found, deadline) -> {
             RedisReply said =
@@ -95,7 +87,7 @@ final class RedisStore {
                     confirm(found, deadline, !requests.isEmpty());
                     return record(said.at(0).number(), said.at(1));
                 });
-        return resolvePosted(name, known, answer);
+        return documents.resolvePosted(name, known, answer, () -> read(name, null));
     }
 
     SwapResult compareAndSet(Swap swap) {

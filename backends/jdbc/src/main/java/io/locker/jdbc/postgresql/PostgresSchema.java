@@ -23,7 +23,8 @@ final class PostgresSchema {
             """;
 
     /** What optional.sql makes. A function that changes gets a new name, because installed ones stay as they are. */
-    private static final List<String> OPTIONAL = List.of("locker_swap_batch", "locker_delta", "locker_splice");
+    private static final List<String> OPTIONAL =
+            List.of("locker_swap_batch", "locker_swap_uncontended", "locker_delta", "locker_splice");
 
     private final String schema;
     private final PostgresRequestSender calls;

@@ -1,8 +1,6 @@
 package io.locker.jdbc.postgresql;
 
-import io.locker.api.LockException;
 import io.locker.api.LockName;
-import io.locker.api.OutcomeUnknownException;
 import io.locker.jdbc.postgresql.PostgresConnectionSource.Purpose;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
 import io.locker.jdbc.postgresql.SwapBatcher.SwapRequest;
@@ -47,6 +45,7 @@ final class PostgresStore implements SwapBatcher.Sender {
     private final DocumentCache documents;
     private final boolean optionalFunctions;
     private final SwapBatcher batcher;
+    private final UncontendedSwapSender uncontended;
     private final PostgresStandbyAck seal = new PostgresStandbyAck();
     private final String read;
     private final String readAll;
@@ -64,6 +63,7 @@ final class PostgresStore implements SwapBatcher.Sender {
         this.optionalFunctions = optionalFunctions;
         documents = new DocumentCache(
                 PostgresStore::sha256, optionalFunctions ? SHORTEST_CACHED_DOCUMENT : Integer.MAX_VALUE);
+        uncontended = new UncontendedSwapSender(calls, schema, optionalFunctions);
         batcher = new SwapBatcher(this, calls.parallelism(), Duration.ofMillis(BATCH_PATIENCE_MILLIS));
         String columns = "select revision, written_at, document, inbox_ids, inbox_requests, at, "
                 + PostgresStandbyAck.WARNED + ", " + PostgresStandbyAck.column(schema);
@@ -92,14 +92,6 @@ final class PostgresStore implements SwapBatcher.Sender {
 
     private LockRecord resolve(LockName name, @Nullable KnownDocument known, LockRecord answer) {
         return documents.resolve(name, known, answer).orElseGet(() -> read(name, null));
-    }
-
-    private LockRecord resolvePosted(LockName name, @Nullable KnownDocument known, LockRecord answer) {
-        try {
-            return resolve(name, known, answer);
-        } catch (LockException e) {
-            throw new OutcomeUnknownException("The lock could not be read after a post. name=" + name.value(), e);
-        }
     }
 
     private LockRecord read(LockName name, @Nullable KnownDocument known) {
@@ -142,7 +134,7 @@ final class PostgresStore implements SwapBatcher.Sender {
         Request<LockRecord> unheard = posting(name, known, requests, Set.of());
         LockRecord answer = calls.change(
                 wake.isEmpty() ? unheard : posting(name, known, requests, wake), unheard, calls.deadline());
-        return resolvePosted(name, known, seal.confirmed(name, answer));
+        return documents.resolvePosted(name, known, seal.confirmed(name, answer), () -> read(name, null));
     }
 
     private Request<LockRecord> posting(
@@ -202,6 +194,10 @@ final class PostgresStore implements SwapBatcher.Sender {
 
     @Override
     public SwapResult sendAlone(SwapRequest request) {
+        return uncontended.trySend(request).orElseGet(() -> sendAnySwap(request));
+    }
+
+    private SwapResult sendAnySwap(SwapRequest request) {
         Set<String> wake = request.swap().wake();
         Request<SwapResult> unheard = swapping(request, Set.of());
         return calls.change(wake.isEmpty() ? unheard : swapping(request, wake), unheard, request.deadline());

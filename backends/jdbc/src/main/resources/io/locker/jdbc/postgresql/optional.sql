@@ -76,6 +76,55 @@ begin
   end if;
 end $$;
 
+-- Does what locker_swap does, for a swap that makes or removes a document, takes no request and wakes nobody. One
+-- statement serves a lock that nobody else wants, and an array costs the server less than a row. The array has the
+-- revision and the time if that statement did it. Otherwise it has applied, revision, written_at, document and at, then
+-- the ids of the inbox, then its requests. It is empty, and nothing is done, where commits wait for standbys.
+create or replace function @schema@.locker_swap_uncontended(
+  lock_name text, expected bigint, next text, take_all boolean, flush boolean, patience integer) returns text[]
+language plpgsql as $$
+declare
+  answer text[];
+  ignored text;
+begin
+  if current_setting('synchronous_standby_names') <> '' then
+    return '{}';
+  end if;
+  if current_setting('transaction_isolation') = 'read committed' and current_setting('synchronous_commit') <> 'off'
+      and pg_try_advisory_xact_lock(hashtextextended('locker:' || lock_name, 0)) then
+    if next is null then
+      delete from @schema@.locker_lock l
+        where l.name = lock_name and l.revision = expected
+          and not exists (select from @schema@.locker_inbox i where i.name = lock_name)
+        returning array['0', @schema@.locker_micros(clock_timestamp())::text] into answer;
+    else
+      -- The epoch must be the present one, as in locker_present_epoch and locker_draw.
+      insert into @schema@.locker_lock as l (name, revision, written_at, document)
+        select lock_name, ((e.base + e.timeline)::bigint << 42) + nextval('@schema@.locker_revision'),
+            clock_timestamp(), next
+          from @schema@.locker_epoch e
+          where e.started = pg_postmaster_start_time() and e.base + e.timeline <= 2047
+            and e.timeline = ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::integer
+            and not exists (select from @schema@.locker_inbox i where i.name = lock_name)
+        on conflict do nothing
+        returning array[l.revision::text, @schema@.locker_micros(l.written_at)::text] into answer;
+    end if;
+  end if;
+  if answer is null then
+    if current_setting('transaction_read_only') = 'on' then
+      raise exception 'The transaction is read only.' using errcode = 'read_only_sql_transaction';
+    end if;
+    select array[s.applied::text, coalesce(s.revision, 0)::text, coalesce(s.written_at, 0)::text, s.document, s.at::text]
+        || s.inbox_ids::text[] || s.inbox_requests, flush or not s.applied
+      into answer, flush
+      from @schema@.locker_swap(lock_name, expected, next, '{}', take_all, '{}', patience) s;
+  end if;
+  if not flush then
+    ignored := set_config('synchronous_commit', 'off', true);
+  end if;
+  return answer;
+end $$;
+
 -- What stands in place of a document for a client that knows an earlier one; the class KnownDocument has the forms.
 create or replace function @schema@.locker_delta(document text, is_known boolean, anchor text) returns text
 language plpgsql stable strict as $$

@@ -104,6 +104,36 @@ final class PostgresBatchTest {
     }
 
     @Test
+    void aSwapThatTakesALockForUncontendedHearsHowItReallyIs() {
+        Swap stale = new Swap(removal("one/stale").name(), 1, null, Taken.NOTHING, Set.of());
+        Map<Swap, Boolean> applied = Map.of(
+                creation("one/free"),
+                true,
+                removal("one/released"),
+                true,
+                removal("one/awaited"),
+                true,
+                stale,
+                false,
+                creation("one/held"),
+                false,
+                creation("one/overtaking"),
+                false);
+        removal("one/held");
+        Stream.of("one/awaited", "one/awaited", "one/overtaking").forEach(this::post);
+
+        applied.forEach((swap, expected) -> {
+            SwapResult result = other.compareAndSet(swap);
+
+            assertThat(result.applied()).as("%s", swap).isEqualTo(expected);
+            assertThat(result.record())
+                    .usingRecursiveComparison()
+                    .ignoringFields("now")
+                    .isEqualTo(other.read(swap.name()));
+        });
+    }
+
+    @Test
     void aLockWhoseTurnSomebodyHasIsLeftOut() throws SQLException {
         LockName blocked = new LockName("batch/blocked");
 

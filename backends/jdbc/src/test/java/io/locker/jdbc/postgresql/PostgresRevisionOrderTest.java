@@ -156,6 +156,9 @@ final class PostgresRevisionOrderTest {
         testSchema.run(
                 "create or replace function SCHEMA.locker_take_turn(lock_name text, alone boolean, patience integer)"
                         + " returns void language sql as ''");
+        testSchema.run("create or replace function SCHEMA.locker_swap_uncontended(lock_name text, expected bigint,"
+                + " next text, take_all boolean, flush boolean, patience integer)"
+                + " returns text[] language sql as 'select array[]::text[]'");
         testSchema.run("create or replace function SCHEMA.locker_draw() returns bigint language plpgsql as $$"
                 + " declare drawn bigint := (1::bigint << 42) + nextval('SCHEMA.locker_revision');"
                 + " begin perform pg_sleep(random() / 100); return drawn; end $$");

@@ -1,0 +1,76 @@
+package io.locker.jdbc.postgresql;
+
+import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
+import io.locker.jdbc.postgresql.SwapBatcher.SwapRequest;
+import io.locker.spi.LockRecord;
+import io.locker.spi.LockRecord.InboxEntry;
+import io.locker.spi.Swap;
+import io.locker.spi.SwapResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Sends the swaps that take a free lock, or free it again, through the cheaper {@code locker_swap_uncontended}. */
+final class UncontendedSwapSender {
+    private static final int FIELDS_BEFORE_INBOX = 5;
+
+    private final PostgresRequestSender calls;
+    private final String statement;
+    private volatile boolean usable;
+
+    UncontendedSwapSender(PostgresRequestSender calls, String schema, boolean hasFunction) {
+        this.calls = calls;
+        statement = "select " + schema + ".locker_swap_uncontended(?, ?, ?, ?, ?, ?)";
+        usable = hasFunction;
+    }
+
+    /** Carries out a swap; empty if nothing was done, and it has to go the usual way. */
+    Optional<SwapResult> trySend(SwapRequest request) {
+        Swap swap = request.swap();
+        boolean makesOrRemoves = (swap.expected() == 0) != (swap.document() == null);
+        if (!usable
+                || !makesOrRemoves
+                || !swap.taken().ids().isEmpty()
+                || !swap.wake().isEmpty()) {
+            return Optional.empty();
+        }
+        Request<String[]> call = (sql, patience) -> sql.one(
+                row -> PostgresStatements.texts(row, 1),
+                statement,
+                swap.name().value(),
+                swap.expected(),
+                swap.document(),
+                swap.taken().all(),
+                request.flush(),
+                patience);
+        String[] answer = calls.change(call, call, request.deadline());
+        if (answer.length == 0) {
+            usable = false; // synchronous standbys need PostgresStandbyAck
+            return Optional.empty();
+        }
+        return Optional.of(answer.length < FIELDS_BEFORE_INBOX ? shortAnswer(swap, answer) : longAnswer(swap, answer));
+    }
+
+    private static SwapResult shortAnswer(Swap swap, String[] fields) {
+        long revision = Long.parseLong(fields[0]);
+        long now = Long.parseLong(fields[1]);
+        return new SwapResult(true, new LockRecord(revision, revision == 0 ? 0 : now, swap.document(), List.of(), now));
+    }
+
+    private static SwapResult longAnswer(Swap swap, String[] fields) {
+        boolean applied = Boolean.parseBoolean(fields[0]);
+        int requests = (fields.length - FIELDS_BEFORE_INBOX) / 2;
+        List<InboxEntry> inbox = IntStream.range(FIELDS_BEFORE_INBOX, FIELDS_BEFORE_INBOX + requests)
+                .mapToObj(id -> new InboxEntry(fields[id], fields[id + requests]))
+                .toList();
+        String document = applied ? swap.document() : fields[3];
+        return new SwapResult(
+                applied,
+                new LockRecord(
+                        Long.parseLong(fields[1]),
+                        Long.parseLong(fields[2]),
+                        document,
+                        inbox,
+                        Long.parseLong(fields[4])));
+    }
+}
