@@ -48,6 +48,14 @@ final class HolderTextTest {
                     .isEqualTo("held by a (pid 1) and 2 others for 1 s");
         }
 
+        @Test
+        void saysThatItIsKept() {
+            GrantInfo kept = new GrantInfo(new FencingToken(1024), Optional.empty(), false, true);
+
+            assertThat(HolderText.heldBy(List.of(new Holder("a:1", "s", "", new Share(LockMode.EXCLUSIVE, 0), kept))))
+                    .isEqualTo("kept by a (pid 1)");
+        }
+
         private static Holder holder(String name, int seconds) {
             GrantInfo grant = new GrantInfo(new FencingToken(1024), Optional.of(Duration.ofSeconds(seconds)), false);
             return new Holder(name, "s", "", new Share(LockMode.EXCLUSIVE, 0), grant);

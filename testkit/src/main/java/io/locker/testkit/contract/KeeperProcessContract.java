@@ -2,6 +2,7 @@ package io.locker.testkit.contract;
 
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
@@ -33,6 +34,7 @@ abstract class KeeperProcessContract extends ContractPart {
     @Test
     @Tag("slow")
     void aKeeperThatWasFrozenHasNoValidHoldBesideItsSuccessor() throws Exception {
+        assumeFalse(fixture().address().startsWith("file:"), "Frozen in a write, it would block the whole database.");
         interruptOften(5, TakerProcess::freeze, TakerProcess::thaw);
     }
 

@@ -1,8 +1,10 @@
 package io.locker.testkit.process;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
+import io.locker.api.OutcomeUnknownException;
 import io.locker.testkit.resource.SharedToken;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -33,8 +35,8 @@ final class AcquireLoop {
                 if (!alone && hold.isValid()) {
                     throw new IllegalStateException("A valid hold met a later one. hold=" + hold);
                 }
-            } catch (LockLostException expected) {
-                // Tests freeze this process past its lease.
+            } catch (LockLostException | BackendUnavailableException | OutcomeUnknownException expected) {
+                // Tests freeze this process past its lease, also in the middle of a request.
             } catch (InterruptedException e) {
                 throw new IllegalStateException("The loop was interrupted.", e);
             }
