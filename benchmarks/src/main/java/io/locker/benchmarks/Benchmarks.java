@@ -47,6 +47,7 @@ public final class Benchmarks {
         kinds.put("crowd", new Kind("locker: many locks, sessions and waiting claims on one node", CrowdTrial::new));
         kinds.put("start", new Kind("./locker run against the start of a bare JVM", CommandStartupTrial::new));
         kinds.put("memory", new Kind("heap for each hold and each waiting claim", HeapUsageTrial::new));
+        kinds.put("idle", new Kind("processor time of clients that only hold a lock", IdleClientTrial::new));
         return kinds;
     }
 

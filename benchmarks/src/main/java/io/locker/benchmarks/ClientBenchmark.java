@@ -27,6 +27,8 @@ import org.openjdk.jmh.annotations.Warmup;
 public class ClientBenchmark {
     private final Locker locker = Lockers.withoutKeptLocks("memory:");
     private final DistributedLock lock = locker.lock("orders/42");
+    private final Locker keeper = Locker.open("memory:");
+    private final DistributedLock kept = keeper.lock("orders/44");
     private final Hold hold = locker.lock("orders/43").tryAcquire().orElseThrow();
 
     /** For JMH. */
@@ -36,6 +38,7 @@ public class ClientBenchmark {
     @TearDown
     public void close() {
         locker.close();
+        keeper.close();
     }
 
     /**
@@ -47,6 +50,17 @@ public class ClientBenchmark {
     @Benchmark
     public Release acquireAndRelease() throws InterruptedException {
         return lock.acquire().release();
+    }
+
+    /**
+     * A cycle of a kept lock, with its share of the requests for new tokens.
+     *
+     * @return how it was released
+     * @throws InterruptedException if interrupted
+     */
+    @Benchmark
+    public Release acquireAndReleaseKept() throws InterruptedException {
+        return kept.acquire().release();
     }
 
     /**

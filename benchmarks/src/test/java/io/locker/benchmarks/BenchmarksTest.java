@@ -101,6 +101,12 @@ class BenchmarksTest {
     }
 
     @Test
+    void idleClientsAreMeasured() throws Exception {
+        assertThat(BenchmarkOutput.of(temp, "idle", "--clients=2", "--seconds=1"))
+                .contains("\"postgresql:\"");
+    }
+
+    @Test
     void memoryIsMeasured() throws Exception {
         assertThat(BenchmarkOutput.of(temp, "memory", "--count=20")).contains("\"a lock held\":");
     }
@@ -111,7 +117,7 @@ class BenchmarksTest {
 
         List<RunResult> results = new ArrayList<>(new Runner(new CommandLineOptions(options.split(" ", -1))).run());
 
-        assertThat(results).hasSize(9);
+        assertThat(results).hasSize(10);
     }
 
     private String said(int code, String... args) throws Exception {
@@ -147,6 +153,7 @@ class BenchmarksTest {
                 "server",
                 "crowd",
                 "start",
+                "idle",
                 "memory"
             })
     void eachSaysWhichSettingsItHas(String name) throws Exception {
