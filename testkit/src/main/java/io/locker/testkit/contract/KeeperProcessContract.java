@@ -10,7 +10,7 @@ import io.locker.api.LockInfo;
 import io.locker.spi.Capability;
 import io.locker.testkit.Await;
 import io.locker.testkit.process.TakerProcess;
-import io.locker.testkit.resource.SharedToken;
+import io.locker.testkit.resource.MappedTokenRegister;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -43,7 +43,7 @@ abstract class KeeperProcessContract extends ContractPart {
     void theSuccessorOfAKilledKeeperHasAGreaterToken() throws Exception {
         try (TakerProcess keeper = keeper()) {
             DistributedLock lock = lockOf(fixture().client("next"));
-            SharedToken shared = letKeep(keeper, lock, folder.resolve("token"));
+            MappedTokenRegister shared = letKeep(keeper, lock, folder.resolve("token"));
 
             keeper.kill();
 
@@ -59,8 +59,8 @@ abstract class KeeperProcessContract extends ContractPart {
         return TakerProcess.startKeeping(fixture().address(), "keeper", SHORT_LEASE);
     }
 
-    private static SharedToken letKeep(TakerProcess keeper, DistributedLock lock, Path file) {
-        SharedToken shared = new SharedToken(file);
+    private static MappedTokenRegister letKeep(TakerProcess keeper, DistributedLock lock, Path file) {
+        MappedTokenRegister shared = new MappedTokenRegister(file);
         keeper.ask("loop " + lock.name().value() + " " + file, "looping");
         Await.until("the lock is kept", () -> lock.inspect().holders().stream().anyMatch(LockInfo.Holder::isKept));
         return shared;
@@ -73,7 +73,7 @@ abstract class KeeperProcessContract extends ContractPart {
             LockSubject.Client other = fixture().client("next");
             for (int round = 0; round < rounds; round++) {
                 DistributedLock lock = other.locker().lock(fixture().name() + "/" + round);
-                SharedToken shared = letKeep(keeper, lock, folder.resolve("token-" + round));
+                MappedTokenRegister shared = letKeep(keeper, lock, folder.resolve("token-" + round));
 
                 before.accept(keeper);
                 Hold next = lock.acquire(within(Await.EVENTUALLY));

@@ -5,7 +5,7 @@ import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.testkit.resource.SharedToken;
+import io.locker.testkit.resource.MappedTokenRegister;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -13,12 +13,12 @@ import java.util.stream.Stream;
 /** Two threads that take one lock as fast as they can. They fail if a valid hold does not have the greatest token. */
 final class AcquireLoop {
     private final DistributedLock lock;
-    private final SharedToken shared;
+    private final MappedTokenRegister shared;
     private final List<CompletableFuture<Void>> threads;
     private volatile boolean stopped;
 
     /** Starts the threads. */
-    AcquireLoop(DistributedLock lock, SharedToken shared) {
+    AcquireLoop(DistributedLock lock, MappedTokenRegister shared) {
         this.lock = lock;
         this.shared = shared;
         threads = Stream.of("loop-1", "loop-2")

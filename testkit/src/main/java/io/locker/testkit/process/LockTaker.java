@@ -9,7 +9,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockTimeoutException;
 import io.locker.testkit.check.ResourceAccess;
 import io.locker.testkit.resource.FencedFile;
-import io.locker.testkit.resource.SharedToken;
+import io.locker.testkit.resource.MappedTokenRegister;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -158,7 +158,7 @@ public final class LockTaker implements AutoCloseable {
     }
 
     private void loop(String name, Path file) {
-        loops.put(name, new AcquireLoop(locker.lock(name), new SharedToken(file)));
+        loops.put(name, new AcquireLoop(locker.lock(name), new MappedTokenRegister(file)));
         say("looping " + name);
     }
 

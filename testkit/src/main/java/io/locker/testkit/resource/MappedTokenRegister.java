@@ -17,7 +17,7 @@ import java.nio.file.Path;
  * The greatest token so far, in memory that processes share. Unlike a {@link FencedFile} it takes no lock, so a process
  * may be frozen at any moment, and it keeps up with a million holds a second.
  */
-public final class SharedToken {
+public final class MappedTokenRegister {
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     private final ByteBuffer memory;
@@ -27,7 +27,7 @@ public final class SharedToken {
      *
      * @param file the same for all processes
      */
-    public SharedToken(Path file) {
+    public MappedTokenRegister(Path file) {
         try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE)) {
             memory = channel.map(FileChannel.MapMode.READ_WRITE, 0, Long.BYTES);
         } catch (IOException e) {
