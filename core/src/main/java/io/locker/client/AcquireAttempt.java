@@ -355,7 +355,7 @@ final class AcquireAttempt {
         if (sent != null && !sent.isAnswered() && sent.queuePosition() == null) {
             sent.driver().withdrawUnlessAnswered(sent, true);
             client.time().at(client.time().nanos() + client.requestTimeout().toNanos(), () -> giveUp(sent));
-        } else if (sent != null || reaching.hasFailed()) {
+        } else if ((sent != null && !sent.isGranted()) || reaching.hasFailed()) {
             leave(() -> reaching.end(done));
         }
     }

@@ -25,6 +25,7 @@ final class ClaimUpdateTracker {
     private final BiConsumer<ClaimUpdateTracker, ClaimUpdate> listener;
     private final CompletableFuture<ClaimUpdate> end = new CompletableFuture<>();
     private volatile boolean answered;
+    private volatile boolean granted;
     private volatile boolean releasing;
     private volatile String actor = "";
     private volatile ClaimUpdate.@Nullable Queued queuePosition;
@@ -75,6 +76,11 @@ final class ClaimUpdateTracker {
     /** Whether the claim has got its first answer: granted or not. */
     boolean isAnswered() {
         return answered;
+    }
+
+    /** Whether that answer is a grant. The listener may still be making the hold. */
+    boolean isGranted() {
+        return granted;
     }
 
     /** Completes when the store has taken the release, or the claim is gone in another way. */
@@ -183,6 +189,7 @@ final class ClaimUpdateTracker {
             return false;
         }
         if (updates instanceof ClaimUpdate.Granted) {
+            granted = true;
             answer(updates, true);
             return false;
         }
