@@ -9,50 +9,54 @@ enum Setting {
     DATA(
             "DIR",
             "",
-            "The directory in which this node keeps its part of the log. Unless set: `locker/server` in the directory"
-                    + " of states (`XDG_STATE_HOME`, or `.local/state` in the home)."),
-    HOST("HOST", "127.0.0.1", "The name or number of this machine, as other nodes and clients use it."),
-    LISTEN("HOST", "", "The name or number at which clients and other nodes are listened to. Unless set: the host."),
-    GRPC_PORT("PORT", "7420", "For clients by gRPC."),
-    HTTP_PORT("PORT", "7421", "For clients by HTTP."),
-    PEER_PORT("PORT", "7422", "For other nodes. Host and this port are the node's name: both stay what they are."),
+            "The directory for this node's copy of the log. Default: `locker/server` under `XDG_STATE_HOME`, or"
+                    + " else under `~/.local/state`."),
+    HOST("HOST", "127.0.0.1", "The host name or IP address at which clients and other nodes reach this node."),
+    LISTEN("HOST", "", "The host name or IP address to listen on. Default: the value of `host`."),
+    GRPC_PORT("PORT", "7420", "The port for gRPC clients."),
+    HTTP_PORT("PORT", "7421", "The port for HTTP clients."),
+    PEER_PORT(
+            "PORT",
+            "7422",
+            "The port for other nodes. The host and this port identify the node, so neither may change."),
     NODES(
             "LIST",
             "",
-            "All nodes of the cluster, this one among them, with commas: `host:peer/grpc/http`; ports that are left"
-                    + " out are the usual ones. Unless set: this node is alone."),
-    JOIN("true|false", "false", "Whether this node waits to be taken into a cluster that is there."),
+            "A comma-separated list of all nodes, including this one, each as `host:peer/grpc/http`. Omitted ports"
+                    + " take their defaults. Default: a single node."),
+    JOIN("true|false", "false", "Whether this node waits to be added to an existing cluster."),
     CLUSTER(
             "NAME",
             "",
-            "The name of a cluster that is restored from a back-up, which no cluster had before. Said when it is"
-                    + " restored, and, with `join`, by nodes that it takes in; kept with the data."),
+            "A previously unused name for a restored cluster. Set it for the restore, and on nodes that `join`"
+                    + " later. The node stores it with its data."),
     ELECTION_TIMEOUT_MS(
             "NUMBER",
             "500",
-            "After how many milliseconds without a word of the leader the others choose another. Equal on all nodes."),
-    TLS_CERT(
-            "FILE",
-            "",
-            "The certificate of this node for clients, in PEM, with those that vouch for it. Unless set: no TLS."),
-    TLS_KEY("FILE", "", "Its key, in PEM, not encrypted."),
-    TLS_CA("FILE", "", "Certificates of those who vouch for clients. Unless set: clients are asked for none."),
-    TLS_CLIENTS("want|require", "want", "Whether clients may show a certificate or have to. Of use with `tls-ca`."),
+            "How many milliseconds the leader may be silent before an election starts. Use the same value on all"
+                    + " nodes."),
+    TLS_CERT("FILE", "", "The PEM certificate chain that this node presents to clients. Default: no TLS."),
+    TLS_KEY("FILE", "", "The unencrypted PEM key for `tls-cert`."),
+    TLS_CA("FILE", "", "The CA certificates for verifying clients. Default: the node requests no client certificate."),
+    TLS_CLIENTS(
+            "want|require",
+            "want",
+            "Whether a client certificate is optional or required. Applies only with `tls-ca`."),
     PEER_CERT(
             "FILE",
             "",
-            "The certificate of this node for other nodes, in PEM; it names the host of this node. Unless set: no TLS"
+            "The PEM certificate that this node presents to other nodes. It must match `host`. Default: no TLS"
                     + " between nodes."),
-    PEER_KEY("FILE", "", "Its key, in PEM, not encrypted."),
-    PEER_CA("FILE", "", "Certificates of those who vouch for nodes, and for nobody else."),
-    ACCESS_RULES("FILE", "", "Who may do what. Unless set: everybody may do everything."),
-    ACCESS_TOKENS("FILE", "", "The hashes of the tokens of users. Unless set: users show certificates."),
-    AUDIT_FILE("FILE", "", "Where the audit is written, beside the log `io.locker.audit`."),
+    PEER_KEY("FILE", "", "The unencrypted PEM key for `peer-cert`."),
+    PEER_CA("FILE", "", "The CA certificates for verifying nodes. These CAs must sign node certificates only."),
+    ACCESS_RULES("FILE", "", "The access rules. Default: everyone has full access."),
+    ACCESS_TOKENS("FILE", "", "The hashes of users' access tokens. Default: users log in with certificates."),
+    AUDIT_FILE("FILE", "", "A file for the audit log, which also goes to the logger `io.locker.audit`."),
     HTTP_HOSTS(
             "LIST",
             "",
-            "Further names by which clients call this node by HTTP, with commas, such as that of a proxy;"
-                    + " `*.example.org` are all that end so. Of use without `access-rules`."),
+            "Extra host names to accept over HTTP, such as a proxy's, separated by commas. `*.example.org` matches"
+                    + " any subdomain. Applies only without `access-rules`."),
     HTTP_MAX_WAIT(
             "TIME",
             "50s",
@@ -60,12 +64,12 @@ enum Setting {
                     + " Set it below the timeout of a proxy."),
     HTTP_IDLE_TIMEOUT(
             "TIME", "2m", "How long an idle HTTP connection stays open. Set it above the idle timeout of a proxy."),
-    INSECURE("true|false", "false", "Whether this node may listen beyond this machine without TLS and access control."),
+    INSECURE("true|false", "false", "Whether this node may accept remote connections without TLS and access control."),
     WARM_UP(
             "true|false",
             "true",
             "Whether the node warms its code up before it prints `ready`. It serves clients meanwhile."),
-    LOG_FORMAT("text|json", "text", "How this node writes what happens, on its standard error.");
+    LOG_FORMAT("text|json", "text", "The format of the log on standard error.");
 
     private static final String VARIABLES = "LOCKER_SERVER_";
 
