@@ -3,6 +3,8 @@ package io.locker.server.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.engine.ServerEngine;
+import io.locker.server.log.ReplicatedLog;
+import io.locker.server.raft.LeaderPin;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Command;
@@ -16,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,6 +32,7 @@ class LeaderChangeTest {
 
     private final List<ServerEngine> nodes = new ArrayList<>();
     private final List<AccessControl> controls = new ArrayList<>();
+    private final LeaderPin pin = new LeaderPin();
     private final Audit audit = new Audit(Optional.empty(), TimeSource.system(), () -> AccessControlledNode.NOON);
 
     private void start() throws IOException {
@@ -48,17 +53,21 @@ class LeaderChangeTest {
     }
 
     private int leader() {
-        Await.until(
-                "a node serves",
-                () -> nodes.stream().anyMatch(node -> node.status().serves()));
-        return nodes.indexOf(nodes.stream()
-                .filter(node -> node.status().serves())
-                .findFirst()
-                .orElseThrow());
+        List<ReplicatedLog> logs = nodes.stream().map(ServerEngine::log).toList();
+        AtomicInteger leader = new AtomicInteger(-1);
+        Await.until("a node serves", () -> {
+            IntStream.range(0, nodes.size())
+                    .filter(node -> nodes.get(node).status().serves() && pin.tryPin(logs.get(node), logs))
+                    .findFirst()
+                    .ifPresent(leader::set);
+            return leader.get() >= 0;
+        });
+        return leader.get();
     }
 
     @AfterEach
     void stop() {
+        pin.release();
         controls.forEach(AccessControl::close);
         nodes.forEach(ServerEngine::close);
         audit.close();
@@ -74,6 +83,7 @@ class LeaderChangeTest {
 
         nodes.remove(first).close();
         controls.remove(first).close();
+        pin.release();
         int second = leader();
 
         UserTestClient bob = new UserTestClient(controls.get(second).admit(AccessControlledNode.as("bob")));

@@ -44,6 +44,7 @@ class ClusterTest {
         for (int i = 0; i < 3; i++) {
             nodes.start(i);
         }
+        nodes.awaitAllReady();
     }
 
     @AfterEach
@@ -75,7 +76,6 @@ class ClusterTest {
             NodeTestClient line = line();
             line.open("s", LONG);
             long token = token(line.execute(acquire("s", 1, "a")));
-            nodes.awaitAllReady();
             int next = nodes.follower();
             nodes.log(nodes.leader()).transferTo(nodes.address(next)).join();
             Await.until(
@@ -156,6 +156,7 @@ class ClusterTest {
             int other = nodes.follower() == 3 ? 0 : nodes.follower();
             nodes.log(leader).remove(nodes.address(other)).join();
             nodes.kill(other);
+            assertThat(nodes.leader()).isEqualTo(leader);
             assertThat(nodes.log(leader).status().members()).hasSize(3).doesNotContain(nodes.address(other));
             assertThat(line.execute(acquire("s", 302, "after"))).isInstanceOf(Reply.Granted.class);
             nodes.log(leader).transferTo(nodes.address(3)).join();

@@ -2,11 +2,11 @@ package io.locker.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.Await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,11 +31,14 @@ final class IdleNodeTest {
      * The engine has timers that look at the clock a thousand times a second, one for each purpose, once it is used.
      */
     @Test
-    void noTimerTicksAfterAQuestionToAMajority() throws Exception {
+    void noTimerTicksAfterAQuestionToAMajority() {
         try (Nodes nodes = Nodes.started(root, 3)) {
-            CompletableFuture<Boolean> leads = new CompletableFuture<>();
-            nodes.log(nodes.leader()).confirmLeadership(leads::complete);
-            assertThat(leads.get(30, TimeUnit.SECONDS)).isTrue();
+            Await.until("a majority confirms the leader", () -> {
+                CompletableFuture<Boolean> leads = new CompletableFuture<>();
+                nodes.log(nodes.leader()).confirmLeadership(leads::complete);
+                Await.until("the question is answered", leads::isDone);
+                return leads.join();
+            });
 
             List<String> threads = Thread.getAllStackTraces().keySet().stream()
                     .map(Thread::getName)

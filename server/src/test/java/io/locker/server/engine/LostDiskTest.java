@@ -86,8 +86,8 @@ final class LostDiskTest {
             return line.await(line.begin(acquire(session, 1, lock))) instanceof ServiceMessage.CommandExecuted executed
                     ? token(executed.reply())
                     : 0;
-        } catch (IllegalStateException e) {
-            return 0; // the node ended the connection
+        } catch (IllegalStateException | NotServingException e) {
+            return 0; // the node ended or refused the connection
         }
     }
 

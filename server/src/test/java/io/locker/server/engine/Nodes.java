@@ -1,6 +1,7 @@
 package io.locker.server.engine;
 
 import io.locker.server.log.ReplicatedLog;
+import io.locker.server.raft.LeaderPin;
 import io.locker.server.raft.RaftLog;
 import io.locker.server.raft.RaftSettings;
 import io.locker.spi.TimeSource;
@@ -24,6 +25,7 @@ public final class Nodes implements AutoCloseable {
     private final Path root;
     private final List<String> addresses = new ArrayList<>();
     private final Map<Integer, ServerEngine> running = new ConcurrentSkipListMap<>();
+    private final LeaderPin pin = new LeaderPin();
     private final int founders;
     private ServerLimits limits = ServerLimits.defaults();
     private final AtomicLong aheadMillis = new AtomicLong();
@@ -128,6 +130,7 @@ public final class Nodes implements AutoCloseable {
         ServerEngine server = running.remove(node);
         if (server != null) {
             server.close(false);
+            pin.release();
         }
     }
 
@@ -140,25 +143,27 @@ public final class Nodes implements AutoCloseable {
         ServerEngine server = running.remove(node);
         if (server != null) {
             server.close();
+            pin.release();
         }
     }
 
     /**
-     * Waits for a node that serves.
+     * Waits for a node that serves. It {@linkplain LeaderPin stays the leader} until it hands over or any node stops.
      *
      * @return which one
      */
     public int leader() {
         AtomicInteger leader = new AtomicInteger(-1);
         Await.until("a node serves", () -> {
-            serving().ifPresent(leader::set);
+            List<ReplicatedLog> logs = all().stream().map(ServerEngine::log).toList();
+            serving().filter(node -> pin.tryPin(log(node), logs)).ifPresent(leader::set);
             return leader.get() >= 0;
         });
         return leader.get();
     }
 
     /** Waits until all nodes that run know a leader: a majority may serve before the last node takes part. */
-    void awaitAllReady() {
+    public void awaitAllReady() {
         Await.until(
                 "each node knows the leader",
                 () -> all().stream().allMatch(node -> node.status().isReady()));

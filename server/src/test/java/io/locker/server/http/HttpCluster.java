@@ -40,6 +40,7 @@ final class HttpCluster implements AutoCloseable {
                     limits);
             fronts.add(HttpEndpoint.start(settings, node(nodes.get(i))));
         }
+        nodes.awaitAllReady();
         nodes.leader();
     }
 

@@ -72,7 +72,7 @@ class NodeJsClientTest {
         cluster = TestCluster.start(root.resolve("nodes"), 1);
         proxy = new FaultProxy(cluster.port(0));
         locker = Locker.open(
-                cluster.uri(), new LockerOptions(LEASE, Duration.ofSeconds(5), "java", TimeSource.system()));
+                cluster.uri(), new LockerOptions(LEASE, Await.SOON, "java", TimeSource.system()));
     }
 
     @AfterEach
@@ -188,6 +188,15 @@ class NodeJsClientTest {
         }
     }
 
+    private void cutAndAwaitReconnection() {
+        int connections = proxy.connections();
+        proxy.cut();
+        long bytes = proxy.bytes();
+        Await.until(
+                "the client speaks on a new connection",
+                () -> proxy.connections() > connections && proxy.bytes() > bytes);
+    }
+
     @Test
     void aSessionIsKeptByHeartbeatsAndResumedWhenTheConnectionWasCut() {
         DistributedLock kept = locker.lock("kept");
@@ -197,8 +206,7 @@ class NodeJsClientTest {
             try (ScriptProcess cut = keeper(proxy.port(), "resumed", WATCHED, Duration.ofMinutes(1))) {
                 long resumedToken = token(cut);
                 for (int i = 0; i < 3; i++) {
-                    proxy.cut();
-                    Await.until("it has come back", () -> proxy.connections() > 0);
+                    cutAndAwaitReconnection();
                 }
                 // A token never comes back, so one look at the end shows that it was held all the time.
                 Await.letPass(PAST_THE_LEASE);

@@ -8,6 +8,7 @@ import io.locker.api.Hold;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
+import io.locker.server.raft.LeaderPin;
 import io.locker.testkit.Await;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -41,7 +42,11 @@ final class JoinedNodeTest {
             try (LockerServer fresh = LockerServer.start(joining);
                     Locker locker = Locker.open("locker://" + first.grpc(), patient)) {
                 Hold hold = locker.lock("a").acquire();
+                LeaderPin pin = new LeaderPin();
+                assertThat(pin.tryPin(old.log(), List.of(old.log()))).isTrue();
                 Await.get(old.log().add(joined.peer()), SOON);
+                assertThat(pin.tryPin(old.log(), List.of(old.log(), fresh.log())))
+                        .isTrue();
                 Await.get(old.log().transferTo(joined.peer()), SOON);
                 Await.until("the node that joined serves", () -> fresh.status().serves());
 
