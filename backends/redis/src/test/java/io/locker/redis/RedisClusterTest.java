@@ -104,7 +104,7 @@ final class RedisClusterTest {
     @Test
     void anyNodeLeadsToTheLocks() throws Exception {
         for (TestServer node : nodes) {
-            try (Locker locker = Locker.open(uriFrom(List.of(node)));
+            try (Locker locker = Locker.open(uriFrom(List.of(node)), RedisTestStore.LONG_LEASE);
                     Hold hold = locker.lock(NAME.value()).acquire(within(Await.SOON))) {
                 assertThat(hold.isValid()).isTrue();
                 assertThat(ask(owner(), "EXISTS", "{locker}:l:" + NAME.value()).number())

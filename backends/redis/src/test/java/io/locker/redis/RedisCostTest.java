@@ -104,8 +104,8 @@ final class RedisCostTest {
     @Test
     @DetectsKnownFault("U15")
     void aClientHasTwoConnections() throws Exception {
-        try (Locker locker = Locker.open(server.url());
-                Locker other = Locker.open(server.url());
+        try (Locker locker = Locker.open(server.url(), LONG_LEASE);
+                Locker other = Locker.open(server.url(), LONG_LEASE);
                 RedisConsole console = RedisConsole.of(server.port())) {
             for (int i = 0; i < 1_000; i++) {
                 Hold unused = locker.lock("orders/" + i).acquire(within(Await.SOON));
@@ -159,7 +159,7 @@ final class RedisCostTest {
     @Test
     @DetectsKnownFault("B1")
     void tokensStayExactInNumbersOfRedis() throws Exception {
-        try (Locker locker = Locker.open(server.url());
+        try (Locker locker = Locker.open(server.url(), LONG_LEASE);
                 RedisConsole console = RedisConsole.of(server.port())) {
             // The last number that a store may draw, and two before it.
             console.ask("SET", "{locker}:revision", "9007199254740989");
@@ -178,7 +178,7 @@ final class RedisCostTest {
     void aClockInTheFarFutureIsNotBelieved() {
         // The clock of the server cannot be set here; what it drew before counts in the same way.
         try (RedisConsole console = RedisConsole.of(server.port());
-                Locker locker = Locker.open(server.url())) {
+                Locker locker = Locker.open(server.url(), LONG_LEASE)) {
             long now = System.currentTimeMillis() * 1_000;
             Hold hold = locker.lock("orders/42").tryAcquire().orElseThrow();
             long revision = hold.token().value() / 1024;

@@ -90,8 +90,8 @@ final class RedisSecurityTest {
         void locksAreTakenOverTls() throws Exception {
             TestServer server = start(certified("san=ip:127.0.0.1"));
             String uri = server.url() + "?ca=" + folder.resolve("server.crt");
-            try (Locker alice = Locker.open(uri);
-                    Locker bob = Locker.open(uri)) {
+            try (Locker alice = Locker.open(uri, RedisTestStore.LONG_LEASE);
+                    Locker bob = Locker.open(uri, RedisTestStore.LONG_LEASE)) {
                 Hold hold = alice.lock("orders/42").acquire(within(Await.SOON));
                 CompletableFuture<Hold> turn = bob.lock("orders/42").acquireAsync();
                 Await.until(
@@ -179,8 +179,8 @@ final class RedisSecurityTest {
         @Test
         void whatThePageListsIsEnough() throws Exception {
             allow(listed());
-            try (Locker alice = Locker.open(uri());
-                    Locker bob = Locker.open(uri())) {
+            try (Locker alice = Locker.open(uri(), RedisTestStore.LONG_LEASE);
+                    Locker bob = Locker.open(uri(), RedisTestStore.LONG_LEASE)) {
                 Hold hold = alice.lock("orders/42").acquire(within(Await.SOON));
                 CompletableFuture<Hold> turn = bob.lock("orders/42").acquireAsync();
                 Await.until(

@@ -55,7 +55,7 @@ final class RedisSentinelTest {
 
     @Test
     void locksAreOnThePrimary() throws Exception {
-        try (Locker locker = Locker.open(uri);
+        try (Locker locker = Locker.open(uri, RedisTestStore.LONG_LEASE);
                 Hold hold = locker.lock(NAME.value()).acquire(within(Await.SOON));
                 RedisConsole console = RedisConsole.of(primary.port())) {
             assertThat(hold.isValid()).isTrue();

@@ -1,5 +1,6 @@
 package io.locker.redis;
 
+import io.locker.LockerOptions;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
@@ -14,6 +15,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** A prefix of its own on a server: what one test has of it. */
 final class RedisTestStore {
+    /** For clients whose lease must not end by accident. */
+    static final LockerOptions LONG_LEASE = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
+
     static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private static final AtomicLong PLACES = new AtomicLong();

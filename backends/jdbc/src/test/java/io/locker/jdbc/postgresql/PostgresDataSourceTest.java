@@ -75,7 +75,7 @@ final class PostgresDataSourceTest {
     @Test
     void locksAreTakenOverAPool() throws Exception {
         try (HikariDataSource pool = pool(config -> {});
-                Locker locker = Locker.using(options.open(pool, TIMEOUT), LockerOptions.defaults());
+                Locker locker = Locker.using(options.open(pool, TIMEOUT), PostgresTestSchema.PATIENT);
                 Hold hold = locker.lock("datasource/42").acquire()) {
             assertThat(hold.isValid()).isTrue();
             assertThat(locker.capabilities().has(Capability.PUSH)).isTrue();

@@ -228,7 +228,7 @@ final class PostgresFailoverTest {
                     TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(old))) {
                 PostgresTestSchema testSchema = PostgresTestSchema.on(old);
                 FencedRegister resource = new FencedRegister();
-                try (Locker left = Locker.open(testSchema.address());
+                try (Locker left = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
                         Hold first = left.lock("failover/42").acquire()) {
                     awaitTables(testSchema, standby);
                     PostgresTestSchema.at(standby.url()).run("select pg_promote()");

@@ -241,8 +241,8 @@ final class PostgresFaultTest {
         @Test
         @DetectsKnownFault("U11")
         void thatAreLostAreMadeUpForByLooking() throws Exception {
-            try (Locker holder = Locker.open(testSchema.address());
-                    Locker waiter = Locker.open(proxy.through(testSchema.address("lookAgain=400")))) {
+            try (Locker holder = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
+                    Locker waiter = Locker.open(proxy.through(testSchema.address("lookAgain=400")), PostgresTestSchema.PATIENT)) {
                 assertThat(waiter.capabilities().has(Capability.PUSH)).isTrue();
                 Hold hold = holder.lock("fault/42").acquire();
                 CompletableFuture<Hold> turn = waiter.lock("fault/42").acquireAsync();
@@ -276,8 +276,8 @@ final class PostgresFaultTest {
 
         @Test
         void areSentOnlyIfSomebodyWaits() throws Exception {
-            try (Locker alone = Locker.open(testSchema.address());
-                    Locker other = Locker.open(testSchema.address());
+            try (Locker alone = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
+                    Locker other = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
                     Connection listener = testSchema.connect();
                     Statement statement = listener.createStatement()) {
                 other.lock("warm").acquire().release();
@@ -326,8 +326,8 @@ final class PostgresFaultTest {
         void behindATransactionPoolerFindOutThatNobodyWakesThem() throws Exception {
             TestServer pooler = TestServers.shared(PgBouncerLaunchConfig.inFrontOf(server));
             String address = testSchema.addressThrough(pooler);
-            try (Locker one = Locker.open(address);
-                    Locker two = Locker.open(address)) {
+            try (Locker one = Locker.open(address, PostgresTestSchema.PATIENT);
+                    Locker two = Locker.open(address, PostgresTestSchema.PATIENT)) {
                 assertThat(one.capabilities().has(Capability.PUSH)).isFalse();
                 assertThat(one.capabilities().lookAgain()).isEqualTo(Duration.ofMillis(100));
                 Hold hold = one.lock("fault/42").acquire();

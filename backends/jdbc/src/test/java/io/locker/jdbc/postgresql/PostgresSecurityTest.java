@@ -104,8 +104,8 @@ final class PostgresSecurityTest {
         @Test
         void locksAreTakenOverIt() throws Exception {
             certify("san=ip:127.0.0.1");
-            try (Locker alice = Locker.open(verifying());
-                    Locker bob = Locker.open(verifying())) {
+            try (Locker alice = Locker.open(verifying(), PostgresTestSchema.PATIENT);
+                    Locker bob = Locker.open(verifying(), PostgresTestSchema.PATIENT)) {
                 Hold hold = alice.lock("orders/42").acquire();
                 CompletableFuture<Hold> turn = bob.lock("orders/42").acquireAsync();
                 Await.until(
