@@ -8,6 +8,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.testkit.Await;
+import io.locker.testkit.PauseMeter;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ObservedHold;
 import io.locker.testkit.check.ResourceAccess;
@@ -79,12 +80,12 @@ public final class ContendingClients implements AutoCloseable {
         }
     }
 
-    /** Waits until the lock was held so many times more; returns how long that took. */
+    /** Waits until the lock was held so many times more; returns how long that took, without pauses of the machine. */
     public Duration awaitMore(int count) {
         long began = System.nanoTime();
         int target = holds.size() + count;
         Await.until("the lock goes round", () -> holds.size() >= target);
-        return Duration.ofNanos(System.nanoTime() - began);
+        return Duration.ofNanos(System.nanoTime() - began).minus(PauseMeter.since(began));
     }
 
     /** How often the lock was held. */
