@@ -177,8 +177,10 @@ public final class FaultProxy implements AutoCloseable {
     /** Cuts all connections that there are; on new ones the server is heard. */
     public void cut() {
         silent = false;
-        sockets.forEach(FaultProxy::closeQuietly);
-        sockets.clear();
+        // A client may connect again meanwhile, and the next cut has to find that connection.
+        List<Socket> present = List.copyOf(sockets);
+        sockets.removeAll(present);
+        present.forEach(FaultProxy::closeQuietly);
     }
 
     private static void closeQuietly(Socket socket) {
