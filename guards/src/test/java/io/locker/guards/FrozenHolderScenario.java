@@ -9,6 +9,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
+import io.locker.testkit.PauseFreeTime;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.contract.StoreLockSubject;
 import java.time.Duration;
@@ -38,10 +39,10 @@ public final class FrozenHolderScenario implements AutoCloseable {
     public FrozenHolderScenario(String name) throws InterruptedException {
         BackendUri uri = BackendUri.parse("memory:rivals-" + PLACES.incrementAndGet());
         StoreLockSubject subject = new StoreLockSubject(options -> open(uri, options));
-        LockerOptions options = LockerOptions.defaults();
+        LockerOptions options = LockerOptions.defaults().withTime(PauseFreeTime.INSTANCE);
         this.name = name;
         this.frozen = subject.open(options.withHolder("early").withLease(Duration.ofMillis(300)));
-        this.second = subject.open(options.withHolder("late"));
+        this.second = subject.open(options.withHolder("late").withLease(Duration.ofMinutes(5)));
         // With a time to wait, it tries again if the short session ends before the grant.
         this.early = frozen.lock(name).acquire(AcquireOptions.within(Await.SOON));
     }

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.testkit.DetectsKnownFault;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class OfferTest {
@@ -26,7 +28,7 @@ class OfferTest {
 
     @Test
     void aSharedHoldAndAPermitOfferNothing() throws Exception {
-        try (Locker locker = Locker.open("memory:");
+        try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)));
                 Hold reader = locker.lock("a").shared().acquire();
                 Hold permit = locker.semaphore("b", 2).acquire(1)) {
             assertThatThrownBy(() -> Offer.of(reader)).isInstanceOf(IllegalArgumentException.class);
@@ -36,7 +38,7 @@ class OfferTest {
 
     @Test
     void anUpgradableHoldMayWrite() throws Exception {
-        try (Locker locker = Locker.open("memory:");
+        try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)));
                 Hold reader = locker.lock("a").shared().acquire();
                 Hold update = locker.lock("a").update().acquire()) {
             assertThat(Offer.of("x", update)).isEqualTo(new Offer("x", update.token()));

@@ -2,6 +2,7 @@ package io.locker.testkit;
 
 import io.locker.api.Hold;
 import io.locker.api.Loss;
+import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -167,7 +168,20 @@ public final class Await {
      * @throws OutOfTime it may have run out
      */
     public static void withinLease(long begin, Duration lease, String what) {
-        Duration took = Duration.ofNanos(System.nanoTime() - begin);
+        withinLease(TimeSource.system(), begin, lease, what);
+    }
+
+    /**
+     * Requires that a lease cannot have run out on a given clock.
+     *
+     * @param clock the clock by which the lease ends
+     * @param begin when its last renewal was sent, on that clock
+     * @param lease how long it lasts
+     * @param what what took the time, for the message
+     * @throws OutOfTime it may have run out
+     */
+    public static void withinLease(TimeSource clock, long begin, Duration lease, String what) {
+        Duration took = Duration.ofNanos(clock.nanos() - begin);
         if (took.compareTo(lease) >= 0) {
             throw new OutOfTime(
                     "The lease may have run out. what=" + what + " took=" + took.toMillis() + "ms lease=" + lease,

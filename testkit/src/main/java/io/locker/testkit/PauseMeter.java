@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
  * Measures how long this process was kept from running: a thread that wants to wake up often notes how much too late it
@@ -14,15 +15,29 @@ public final class PauseMeter {
     private static final long WORTH_NOTING_NANOS = Duration.ofMillis(100).toNanos();
     private static final int KEPT = 1_000;
 
-    private static final PauseMeter MEASURED = measured();
+    static final PauseMeter MEASURED = measured();
 
     private record Pause(long end, long nanos) {}
 
+    /** A wake-up, on the clock of the machine and on the clock without pauses. */
+    private record Tick(long real, long withoutPauses) {
+        long withoutPausesAt(long now) {
+            return withoutPauses + Math.min(now - real, PERIOD_NANOS + WORTH_NOTING_NANOS);
+        }
+    }
+
     private final Deque<Pause> pauses = new ArrayDeque<>();
     private long due;
+    private volatile Tick lastTick;
 
     PauseMeter(long due) {
         this.due = due;
+        lastTick = new Tick(due - PERIOD_NANOS, due - PERIOD_NANOS);
+    }
+
+    /** Starts to measure, unless that has begun. Pauses before the first use of this class are not known. */
+    public static void start() {
+        // The initialization of this class starts the thread.
     }
 
     /** One that measures until the process ends. */
@@ -49,6 +64,14 @@ public final class PauseMeter {
             pauses.addLast(new Pause(now, now - due));
         }
         due = now + PERIOD_NANOS;
+        Tick before = lastTick;
+        lastTick = new Tick(now, before.withoutPausesAt(now));
+    }
+
+    /** A time that stops when a wake-up is overdue. It reads the clock after the tick, and so never goes back. */
+    long withoutPauses(LongSupplier clock) {
+        Tick tick = lastTick;
+        return tick.withoutPausesAt(clock.getAsLong());
     }
 
     /**

@@ -152,7 +152,7 @@ public abstract class StoreConnectionContract {
         DistributedLock lock = lock(through(proxy), SHORT_LEASE);
         Hold old = lock.acquire(within(Await.SOON));
         proxy.freeze();
-        Loss unused = Await.loss(old);
+        Loss unused = Await.get(old.lost());
 
         proxy.cut();
         proxy.thaw();

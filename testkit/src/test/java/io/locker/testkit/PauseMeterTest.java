@@ -28,6 +28,18 @@ final class PauseMeterTest {
     }
 
     @Test
+    void theTimeWithoutPausesStopsDuringAPauseAndGoesOnAfterIt() {
+        standStill.wokeUp(SECOND);
+        long stopped = standStill.withoutPauses(() -> 2 * SECOND);
+        assertThat(stopped).isBetween(SECOND, SECOND + SECOND / 5);
+        assertThat(standStill.withoutPauses(() -> 4 * SECOND)).isEqualTo(stopped);
+
+        standStill.wokeUp(4 * SECOND);
+
+        assertThat(standStill.withoutPauses(() -> 4 * SECOND + 7)).isEqualTo(stopped + 7);
+    }
+
+    @Test
     void aPauseCountsBeforeItIsNoted() {
         assertThat(between(0, 4)).isEqualTo(Duration.ofSeconds(3));
         assertThat(between(2, 4)).isEqualTo(Duration.ofSeconds(2));

@@ -3,6 +3,8 @@ package io.locker.cli.commands;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,7 +18,7 @@ final class LockNamesTest {
 
         @Test
         void comeInOrderAlsoOverManyPages() throws InterruptedException {
-            try (Locker locker = Locker.open("memory:")) {
+            try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)))) {
                 List<String> taken = new ArrayList<>();
                 for (int i : IntStream.range(0, 250).toArray()) {
                     taken.add(locker.lock("lock/" + (1000 + i)).acquire().name().value());

@@ -1,6 +1,7 @@
 package io.locker.cli.process;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.testkit.Await;
 import java.io.File;
 import java.io.IOException;
@@ -19,6 +20,12 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class CommandTest {
     /** How long a start may take that fills the cache of the launcher. */
     static final Duration FILLS_CACHE = Duration.ofMinutes(2);
+
+    /**
+     * A lease whose end a test waits for. It outlasts a pause of three seconds just before a heartbeat. So does a command
+     * under it, if {@code --kill-after} is short: the command is ended that much earlier.
+     */
+    private static final String SHORT_TTL = "6s";
 
     static final Map<String, String> WITHOUT_CACHE = Map.of("XDG_CACHE_HOME", "/dev/null/cache");
 
@@ -51,9 +58,24 @@ abstract class CommandTest {
         return locker(all.toArray(String[]::new));
     }
 
+    /** Starts {@code locker run} with {@link #SHORT_TTL} and these words. */
+    TestProcess runWithShortLease(String... words) {
+        List<String> all = new ArrayList<>(List.of("--ttl", SHORT_TTL, "--kill-after", "100ms"));
+        all.addAll(List.of(words));
+        return run(all.toArray(String[]::new));
+    }
+
+    /** Stops a command outside of any write to the database, in which it would hold up the others. */
+    void freeze(TestProcess command) {
+        try (BlockedDatabase database = new BlockedDatabase(file("locks"))) {
+            database.block();
+            command.signal("STOP");
+        }
+    }
+
     /** Starts a command under a lock that does not end by itself, and waits until it runs. */
     TestProcess hold(String name) {
-        return run(name, "--", "sh", "-c", "echo held; exec sleep 60").awaitOut("held");
+        return run(name, "--", "sh", "-c", "echo held; exec sleep 300").awaitOut("held");
     }
 
     /**
@@ -94,7 +116,7 @@ abstract class CommandTest {
 
     /** Waits until a command has its place in the queue of a lock. The line that says so comes before. */
     TestProcess awaitInQueue(String name, TestProcess waiting) {
-        try (Locker observer = Locker.open(at())) {
+        try (Locker observer = Locker.open(at(), LockerOptions.defaults().withRequestTimeout(Await.SOON))) {
             Await.until(
                     "a place in the queue",
                     () -> observer.lock(name).inspect().waiters().stream()

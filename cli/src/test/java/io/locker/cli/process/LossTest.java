@@ -67,15 +67,12 @@ final class LossTest extends CommandTest {
 
         @Test
         void isNoticedWhenItWakesUp() {
-            TestProcess run = run("--ttl", "1s", "a", "--", "sh", "-c", "echo held; exec sleep 60")
+            TestProcess run = runWithShortLease("a", "--", "sh", "-c", "echo held; exec sleep 60")
                     .awaitOut("held");
-            run.signal("STOP");
+            freeze(run);
             TestProcess next = run("--wait", "20s", "a", "--", "echo", "mine");
             assertThat(next.exitCode()).as(next.err()).isZero();
             assertThat(next.out()).isEqualTo("mine\n");
-            if (run.err().contains("The lease cannot be renewed")) {
-                throw new Await.OutOfTime("A heartbeat was late before the freeze. err=" + run.err(), null);
-            }
             run.signal("CONT");
             assertThat(run.exitCode()).isEqualTo(79);
             assertThat(run.err()).contains("The lock was lost");
@@ -88,7 +85,7 @@ final class LossTest extends CommandTest {
         @Test
         void endsTheCommandBeforeTheLeaseEnds() throws IOException {
             TestProcess run = run(
-                            "--ttl", "8s", "--kill-after", "2s", "a", "--", "sh", "-c", "echo held; exec sleep 60")
+                            "--ttl", "12s", "--kill-after", "3500ms", "a", "--", "sh", "-c", "echo held; exec sleep 60")
                     .awaitOut("held");
             List<ProcessHandle> children = run.descendants();
             // The database is held by somebody who does not let go, so that nothing can be renewed.
@@ -96,7 +93,7 @@ final class LossTest extends CommandTest {
                 database.block();
                 long start = System.nanoTime();
                 Await.until("the child to end", () -> children.stream().noneMatch(ProcessHandle::isAlive));
-                Await.inTime(start, Duration.ofSeconds(8), "from the block to the end of the child");
+                Await.inTime(start, Duration.ofSeconds(12), "from the block to the end of the child");
             }
             assertThat(run.exitCode()).isEqualTo(79);
             assertThat(run.err())

@@ -53,13 +53,13 @@ final class TestProcess {
 
     /** Waits until it has written something to its output. */
     TestProcess awaitOut(String text) {
-        Await.until("output " + text, () -> hasWritten(this::out, text));
+        Await.until(CommandTest.FILLS_CACHE, "output " + text, () -> hasWritten(this::out, text));
         return this;
     }
 
     /** Waits until it has written something to its error stream. */
     TestProcess awaitErr(String text) {
-        Await.until("error stream " + text, () -> hasWritten(this::err, text));
+        Await.until(CommandTest.FILLS_CACHE, "error stream " + text, () -> hasWritten(this::err, text));
         return this;
     }
 
@@ -78,7 +78,8 @@ final class TestProcess {
 
     /** Waits for its end and returns its exit code; 128 and the number for a signal. */
     int exitCode() {
-        return exitCode(ENDS);
+        // One that has written nothing yet may still be filling the cache of the launcher.
+        return exitCode(out.toFile().length() + err.toFile().length() == 0 ? CommandTest.FILLS_CACHE : ENDS);
     }
 
     int exitCode(Duration atMost) {

@@ -75,7 +75,7 @@ final class UnreachableBackendTest extends CommandTest {
     void aWaiterStandsInLineAgainAfterARestart() {
         TestProcess holder = hold("a");
         TestProcess waiting =
-                run("--ttl", "1s", "--wait", "5m", "a", "--", "echo", "mine").awaitErr(" in line");
+                runWithShortLease("--wait", "5m", "a", "--", "echo", "mine").awaitErr(" in line");
         server.kill();
         waiting.awaitErr("The place in line was lost, and a new one at the end is taken.");
         holder.signal("TERM");

@@ -92,12 +92,9 @@ final class WaitingTest extends CommandTest {
         @Test
         void standsInLineAgainWhenItHadStoodStill() {
             TestProcess holder = hold("a");
-            TestProcess waiting = awaitInQueue("a", run("--ttl", "4s", "a", "--", "echo", "mine"));
-            try (BlockedDatabase database = new BlockedDatabase(file("locks"))) {
-                database.block(); // stopped in the middle of a write, it would hold up the others
-                waiting.signal("STOP");
-            }
-            Await.letPass(Duration.ofSeconds(6));
+            TestProcess waiting = awaitInQueue("a", runWithShortLease("a", "--", "echo", "mine"));
+            freeze(waiting);
+            Await.letPass(Duration.ofSeconds(7));
             TestProcess other =
                     run("a", "--", "sh", "-c", "echo held; exec sleep 60").awaitErr(" in line");
             waiting.signal("CONT");
@@ -115,7 +112,7 @@ final class WaitingTest extends CommandTest {
         @Test
         void standsInLineAgainWhenThePlaceCouldNotBeReached() {
             TestProcess holder = hold("a");
-            TestProcess waiting = awaitInQueue("a", run("--ttl", "1s", "a", "--", "echo", "mine"));
+            TestProcess waiting = awaitInQueue("a", runWithShortLease("a", "--", "echo", "mine"));
             try (BlockedDatabase database = new BlockedDatabase(file("locks"))) {
                 database.block();
                 waiting.awaitErr(LOST);
@@ -129,9 +126,9 @@ final class WaitingTest extends CommandTest {
         @Test
         void waitsNoLongerThanItMay() {
             hold("a");
-            TestProcess waiting = awaitInQueue("a", run("--ttl", "1s", "--wait", "4s", "a", "--", "true"));
-            waiting.signal("STOP");
-            Await.letPass(Duration.ofSeconds(5));
+            TestProcess waiting = awaitInQueue("a", runWithShortLease("--wait", "8s", "a", "--", "true"));
+            freeze(waiting);
+            Await.letPass(Duration.ofSeconds(8));
             waiting.signal("CONT");
             assertThat(waiting.exitCode()).as(waiting.err()).isEqualTo(75);
             assertThat(waiting.err()).contains("The lock was not granted in time. name=a holder=");

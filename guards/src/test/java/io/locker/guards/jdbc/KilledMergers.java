@@ -12,6 +12,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
+import io.locker.testkit.PauseFreeTime;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.contract.StoreLockSubject;
 import java.sql.Connection;
@@ -48,7 +49,7 @@ final class KilledMergers {
 
     /** One client and its callers. */
     private final class Merger {
-        private final Client client = subject.open(LockerOptions.defaults().withLease(LEASE));
+        private final Client client = subject.open(LockerOptions.defaults().withTime(PauseFreeTime.INSTANCE).withLease(LEASE));
         private final List<Future<?>> callers = new ArrayList<>();
         private volatile boolean ends;
 

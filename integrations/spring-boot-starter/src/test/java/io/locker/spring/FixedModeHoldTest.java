@@ -4,16 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.NotPermittedException;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class FixedModeHoldTest {
 
     @Test
     void aChangeOfModeIsRefusedAndTheLockIsStillReleased() throws Exception {
-        try (Locker locker = Locker.open("memory:")) {
+        try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)))) {
             ReentrantHold entered = new ReentrantHold(locker.lock("job").acquire(), left -> {});
             Hold hold = entered.hold();
 

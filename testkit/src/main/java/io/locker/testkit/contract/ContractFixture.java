@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.spi.Capability;
+import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
@@ -31,20 +32,35 @@ final class ContractFixture {
     private static final AtomicLong SCENES = new AtomicLong();
 
     private final LockSubject subject;
+    private final TimeSource clock;
     private final String name = "contract/" + SCENES.incrementAndGet();
     private final List<Client> clients = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final TestThreads testThreads;
     private boolean leavesSomethingToClear;
 
-    ContractFixture(LockSubject subject) {
+    ContractFixture(LockSubject subject, TimeSource clock) {
         this.subject = subject;
+        this.clock = clock;
         testThreads = TestThreads.current();
     }
 
     /** The name of the test's lock. */
     String name() {
         return name;
+    }
+
+    /** The clock by which leases end. */
+    TimeSource clock() {
+        return clock;
+    }
+
+    /** Lets time pass on that clock. */
+    void letPass(Duration time) {
+        long end = clock.nanos() + time.toNanos();
+        for (long left = time.toNanos(); left > 0; left = end - clock.nanos()) {
+            Await.letPass(Duration.ofNanos(left));
+        }
     }
 
     /** The address for other processes; skips the test if there is none. */
@@ -62,7 +78,7 @@ final class ContractFixture {
     }
 
     Client client(LockerOptions options) {
-        Client client = subject.open(options);
+        Client client = subject.open(options.withTime(clock));
         clients.add(client);
         return client;
     }

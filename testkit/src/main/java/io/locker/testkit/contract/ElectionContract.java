@@ -149,7 +149,7 @@ abstract class ElectionContract extends ContractPart {
         Candidate waits = joinBehind(electionOf(victim), "waits", 0);
 
         victim.faults().cutOff();
-        Await.letPass(SHORT_LEASE.plus(GRACE)); // its session is over, and its place in the queue with it
+        fixture().letPass(SHORT_LEASE.plus(GRACE)); // its session is over, and its place in the queue with it
         victim.faults().reconnect();
         leads.close();
 

@@ -80,14 +80,14 @@ abstract class HoldContract extends ContractPart {
         Hold first = take(fixture().client("a"));
         assertThat(first.attached()).isEmpty();
         first.attach("up to row 42", KEPT.multipliedBy(4));
-        long begin = System.nanoTime();
+        long begin = fixture().clock().nanos();
         first.attach("up to row 43 \u2013 \"done\"\n", KEPT.multipliedBy(4));
         first.release();
 
         Hold second = take(next);
 
         LockInfo seen = lockOf(next).inspect();
-        Await.withinLease(begin, KEPT.multipliedBy(4), "a change of holders and a look at the lock");
+        Await.withinLease(fixture().clock(), begin, KEPT.multipliedBy(4), "a change of holders and a look at the lock");
         assertThat(second.attached())
                 .get()
                 .extracting(LockInfo.AttachedValue::text)
@@ -149,12 +149,12 @@ abstract class HoldContract extends ContractPart {
         Client client = fixture().client("a");
         Client other = fixture().client("b");
         assertThat(lockOf(other).inspect().isFree()).isTrue();
-        long begin = System.nanoTime();
+        long begin = fixture().clock().nanos();
         lockOf(client).acquire(within(Await.SOON).holdAtLeast(KEPT)).release();
 
         LockInfo seen = lockOf(other).inspect();
         Optional<Hold> early = lockOf(other).tryAcquire();
-        Await.withinLease(begin, KEPT.minusMillis(50), "a look at the lock and an attempt");
+        Await.withinLease(fixture().clock(), begin, KEPT.minusMillis(50), "a look at the lock and an attempt");
         assertThat(early).isEmpty();
         assertThat(seen.holders())
                 .singleElement()
@@ -162,7 +162,7 @@ abstract class HoldContract extends ContractPart {
         CompletableFuture<Hold> turn = takeLater(other);
         Hold next = Await.get(turn, KEPT.plus(GRACE));
 
-        assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(KEPT.minusMillis(50));
+        assertThat(Duration.ofNanos(fixture().clock().nanos() - begin)).isGreaterThanOrEqualTo(KEPT.minusMillis(50));
         next.release();
     }
 

@@ -165,12 +165,14 @@ abstract class LeaseContract extends ContractPart {
     @Test
     void dangerIsToldBeforeTheLoss() throws Exception {
         fixture().requires(Fault.CUT_OFF);
-        Duration lease = SHORT_LEASE.multipliedBy(3);
+        // The warning has a third of the lease to arrive, and a heartbeat may be late by almost as much.
+        Duration lease = SHORT_LEASE.multipliedBy(4);
         Client client = fixture().client("a", lease);
         Hold hold = take(client);
         CompletableFuture<Boolean> stillValid = new CompletableFuture<>();
-        hold.onDanger(SHORT_LEASE, () -> stillValid.complete(hold.isValid()));
-        Await.always(SHORT_LEASE.multipliedBy(2), "no danger while renewed", () -> !stillValid.isDone());
+        hold.onDanger(lease.dividedBy(3), () -> stillValid.complete(hold.isValid()));
+        fixture().letPass(lease.multipliedBy(2).dividedBy(3));
+        assertThat(stillValid).as("danger while renewed").isNotDone();
 
         client.faults().cutOff();
 

@@ -1,5 +1,6 @@
 package io.locker.testkit.contract;
 
+import io.locker.spi.TimeSource;
 import io.locker.testkit.server.SkippedTestFailureFilter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,9 +37,18 @@ public abstract class LockContract {
      */
     protected abstract LockSubject newSubject() throws Exception;
 
+    /**
+     * Returns the clock of all clients. It must keep pace with the clock of the backend.
+     *
+     * @return the clock of the machine, unless overridden
+     */
+    protected TimeSource clock() {
+        return TimeSource.system();
+    }
+
     @BeforeEach
     final void setTheScene() throws Exception {
-        fixture = new ContractFixture(newSubject());
+        fixture = new ContractFixture(newSubject(), clock());
     }
 
     @AfterEach

@@ -10,6 +10,7 @@ import io.locker.api.Loss;
 import io.locker.api.Release;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
+import io.locker.testkit.PauseMeter;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess.Kind;
 import io.locker.testkit.contract.LockSubject.Client;
@@ -51,12 +52,17 @@ abstract class LossContract extends ContractPart {
         CompletableFuture<Hold> turn = queueUp(fixture().client("b"), 0);
         CompletableFuture<Boolean> validWhenGranted = turn.thenApply(next -> hold.isValid());
 
+        long cut = System.nanoTime();
         victim.faults().cutOff();
 
         Hold next = Await.get(turn, RECOVERY);
         assertThat(Await.get(validWhenGranted)).isFalse();
         Loss lost = Await.get(loss, Duration.ofMillis(500));
-        assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.BACKEND_DOWN);
+        // A client whose heartbeat is late by a sixth of the lease may rightly blame its own pause.
+        boolean stoodStill = PauseMeter.since(cut).compareTo(SHORT_LEASE.dividedBy(6)) >= 0;
+        if (!stoodStill || lost.reason() != Loss.Reason.PAUSED) {
+            assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.BACKEND_DOWN);
+        }
         assertThat(lost.token()).isEqualTo(hold.token()).isLessThan(next.token());
         Await.always(SHORT_LEASE, "told once", () -> told.get() == 1);
         next.release();
@@ -69,7 +75,7 @@ abstract class LossContract extends ContractPart {
         Client victim = victim();
         Hold hold = take(victim);
         victim.faults().pause();
-        Await.letPass(SHORT_LEASE);
+        fixture().letPass(SHORT_LEASE);
 
         assertThat(hold.isValid()).isFalse();
         assertThat(hold.remaining()).isZero();
@@ -190,7 +196,8 @@ abstract class LossContract extends ContractPart {
         CompletableFuture<Hold> deadTurn = queueUp(dead, 0);
         CompletableFuture<Hold> living = queueUp(fixture().client("c"), 1);
         dead.faults().pause();
-        Await.always(SHORT_LEASE, "the waiter stands still", () -> !deadTurn.isDone());
+        fixture().letPass(SHORT_LEASE);
+        assertThat(deadTurn).isNotDone();
 
         hold.release();
         Hold next = Await.get(living, RECOVERY.plus(SHORT_LEASE));

@@ -53,7 +53,7 @@ abstract class RetryContract extends ContractPart {
         while (System.nanoTime() - end < 0) {
             LockInfo seen = lockOf(observer).inspect();
             assertThat(isFree(seen)).as(seen.explain()).isTrue();
-            Await.letPass(Duration.ofMillis(2));
+            fixture().letPass(Duration.ofMillis(2));
         }
     }
 
@@ -136,7 +136,7 @@ abstract class RetryContract extends ContractPart {
             Optional<Hold> hold = tryThroughFault(client);
 
             hold.ifPresent(Hold::close);
-            Await.letPass(LATE);
+            fixture().letPass(LATE);
             assertFreeForGood(observer);
         }
     }
@@ -152,7 +152,7 @@ abstract class RetryContract extends ContractPart {
 
         assertThatThrownBy(() -> lockOf(client).acquire(within(LATE))).isInstanceOf(LockException.class);
 
-        Await.letPass(LATE.multipliedBy(2));
+        fixture().letPass(LATE.multipliedBy(2));
         before.release();
         assertFreeForGood(observer);
     }
@@ -276,7 +276,7 @@ abstract class RetryContract extends ContractPart {
         CompletableFuture<Hold> turn = lockOf(waiter).takeTicket().onTurn();
         waiter.faults().cutOff();
         hold.release();
-        Await.letPass(LATE);
+        fixture().letPass(LATE);
         assertThat(turn).isNotDone();
 
         waiter.faults().reconnect();

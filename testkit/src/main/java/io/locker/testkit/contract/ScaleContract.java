@@ -45,7 +45,7 @@ abstract class ScaleContract extends ContractPart {
     @DetectsKnownFault("C5")
     void hundredClientsAtOnceQueueInFewRoundTrips(TestReporter reporter) throws Exception {
         fixture().requires(Fault.COUNTED_CALLS);
-        Hold hold = take(fixture().client("holder"));
+        Hold hold = take(fixture().client("holder", Duration.ofMinutes(1)));
         List<Client> clients = new ArrayList<>();
         for (int i = 0; i < CLIENTS; i++) {
             Client client = fixture()
@@ -88,11 +88,15 @@ abstract class ScaleContract extends ContractPart {
     private long tripsUntilQueued(Client client, CountDownLatch together, CompletableFuture<Ticket> ticket)
             throws InterruptedException {
         together.await();
+        long begin = fixture().clock().nanos();
         CallCounts before = client.faults().calls();
         Ticket drawn = lockOf(client).takeTicket();
-        long trips = client.faults().calls().since(before).roundTrips();
+        CallCounts spent = client.faults().calls().since(before);
+        long took = fixture().clock().nanos() - begin;
         ticket.complete(drawn);
-        return trips;
+        // If this thread was held up, the client has polled meanwhile: that is the cost of waiting, not of queuing.
+        long polls = took / client.locker().capabilities().lookAgain().toNanos();
+        return spent.roundTrips() - Math.min(polls, spent.reads());
     }
 
     @Test

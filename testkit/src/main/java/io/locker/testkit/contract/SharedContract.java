@@ -260,7 +260,7 @@ abstract class SharedContract extends ContractPart {
     private List<ObservedHold> readAndWrite(Client client, String who, Random random, long end)
             throws InterruptedException {
         List<ObservedHold> holds = new ArrayList<>();
-        while (System.nanoTime() - end < 0) {
+        while (holds.size() < 10 || System.nanoTime() - end < 0) {
             DistributedLock lock = switch (random.nextInt(4)) {
                 case 0 -> lockOf(client);
                 case 1 -> updates(client);

@@ -342,29 +342,41 @@ abstract class WaitingContract extends ContractPart {
         List<Client> many = List.of(fixture().client(plain), fixture().client(plain));
         Client single = fixture().client("single");
         take(single).release();
-        long end = System.nanoTime() + Duration.ofSeconds(3).toNanos();
+        AtomicInteger others = new AtomicInteger();
+        AtomicBoolean end = new AtomicBoolean();
         for (Client client : many) {
             for (int thread = 0; thread < 3; thread++) {
-                busy.add(fixture().start(() -> takeUntil(client, end)));
+                busy.add(fixture().start(() -> takeUntil(client, others, end)));
             }
         }
+        Await.until("the others take turns", () -> others.get() > 0);
 
-        int turns = takeUntil(single, end);
+        // Only turns for which it waited count against it. A longer run evens out a thread that was held up.
+        long begin = System.nanoTime();
+        int turns = 0;
+        int all = 0;
+        do {
+            Await.inTime(begin, Await.SOON, "one turn in 200, with " + turns + " of " + all);
+            int before = others.get();
+            Hold hold = take(single);
+            all += others.get() - before + 1;
+            turns++;
+            hold.release();
+        } while (turns < all / 200 || System.nanoTime() - begin < Duration.ofSeconds(3).toNanos());
 
-        int all = turns;
+        end.set(true);
         for (CompletableFuture<Integer> other : busy) {
-            all += Await.get(other);
+            Await.get(other);
         }
-        assertThat(turns).as("turns of %d", all).isGreaterThanOrEqualTo(Math.max(1, all / 200));
     }
 
-    private int takeUntil(Client client, long end) throws InterruptedException {
-        int turns = 0;
-        while (System.nanoTime() - end < 0) {
-            take(client).release();
-            turns++;
+    private int takeUntil(Client client, AtomicInteger turns, AtomicBoolean end) throws InterruptedException {
+        while (!end.get()) {
+            Hold hold = take(client);
+            turns.incrementAndGet();
+            hold.release();
         }
-        return turns;
+        return turns.get();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.locker.testkit.fault;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.testkit.PauseFreeTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -51,7 +52,7 @@ final class FaultyCalls implements ClientFaultInjector {
             later(call);
             throw new OutcomeUnknownException("The write was made late by the test. delay=" + writeDelay, null);
         }
-        long begun = System.nanoTime();
+        long begun = PauseFreeTime.INSTANCE.nanos();
         T reply = call.get();
         leave(kind, begun);
         return reply;
@@ -93,7 +94,7 @@ final class FaultyCalls implements ClientFaultInjector {
 
     /** Makes a call late, on a thread of its own. */
     void later(Supplier<?> call) {
-        long at = System.nanoTime() + writeDelay.toNanos();
+        long at = PauseFreeTime.INSTANCE.nanos() + writeDelay.toNanos();
         Thread thread = new Thread(
                 () -> {
                     parkUntil(at);
@@ -151,7 +152,7 @@ final class FaultyCalls implements ClientFaultInjector {
     }
 
     private static void parkUntil(long at) {
-        for (long left = at - System.nanoTime(); left > 0; left = at - System.nanoTime()) {
+        for (long left = at - PauseFreeTime.INSTANCE.nanos(); left > 0; left = at - PauseFreeTime.INSTANCE.nanos()) {
             LockSupport.parkNanos(left);
         }
     }
@@ -175,7 +176,7 @@ final class FaultyCalls implements ClientFaultInjector {
 
     /** Lets something that comes from the backend through: later, while the client stands still or replies are slow. */
     void deliver() {
-        parkUntil(System.nanoTime() + delayOfReplies().toNanos());
+        parkUntil(PauseFreeTime.INSTANCE.nanos() + delayOfReplies().toNanos());
         lock.lock();
         try {
             while (paused) {

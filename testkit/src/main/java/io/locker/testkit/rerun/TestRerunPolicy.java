@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 
 /**
  * Decides which tests may run a second time where the build runs each failed test once more: those whose time ran out,
@@ -39,6 +40,11 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
 
     /** For {@link java.util.ServiceLoader}. */
     public TestRerunPolicy() {}
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        PauseMeter.start();
+    }
 
     @Override
     public void executionStarted(TestIdentifier test) {

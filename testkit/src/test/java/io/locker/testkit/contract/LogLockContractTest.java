@@ -2,14 +2,20 @@ package io.locker.testkit.contract;
 
 import io.locker.memory.MemoryLog;
 import io.locker.spi.TimeSource;
+import io.locker.testkit.PauseFreeTime;
 import org.junit.jupiter.api.Tag;
 
 /** All that is promised about locks, on a log. */
 @Tag("one-java")
 final class LogLockContractTest extends LockContract {
     @Override
+    protected TimeSource clock() {
+        return PauseFreeTime.INSTANCE;
+    }
+
+    @Override
     protected LockSubject newSubject() {
-        MemoryLog log = new MemoryLog(TimeSource.system());
+        MemoryLog log = new MemoryLog(clock());
         return new LogLockSubject(options -> log.open());
     }
 }

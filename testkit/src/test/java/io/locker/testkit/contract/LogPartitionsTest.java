@@ -11,8 +11,8 @@ import io.locker.api.MultiHold;
 import io.locker.memory.MemoryLog;
 import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
-import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
+import io.locker.testkit.PauseFreeTime;
 import io.locker.testkit.fault.FaultyLog;
 import io.locker.testkit.fault.PausableTime;
 import java.time.Duration;
@@ -29,12 +29,12 @@ final class LogPartitionsTest {
     private static final int PARTITIONS = 3;
 
     private final List<MemoryLog> logs = IntStream.range(0, PARTITIONS)
-            .mapToObj(i -> new MemoryLog(TimeSource.system()))
+            .mapToObj(i -> new MemoryLog(PauseFreeTime.INSTANCE))
             .toList();
     private final List<Locker> clients = new ArrayList<>();
 
     private Locker client(List<LogBackend> partitions, LockerOptions options) {
-        Locker client = Locker.using(PartitionedLog.of(partitions), options);
+        Locker client = Locker.using(PartitionedLog.of(partitions), options.withTime(PauseFreeTime.INSTANCE));
         clients.add(client);
         return client;
     }
@@ -137,7 +137,7 @@ final class LogPartitionsTest {
 
     @Test
     void aPartitionThatCannotBeReachedTakesOnlyItsOwnHolds() throws Exception {
-        PausableTime time = new PausableTime(TimeSource.system());
+        PausableTime time = new PausableTime(PauseFreeTime.INSTANCE);
         FaultyLog broken = new FaultyLog(logs.get(0).open(), time);
         Locker client = client(
                 List.of(broken, logs.get(1).open(), logs.get(2).open()),

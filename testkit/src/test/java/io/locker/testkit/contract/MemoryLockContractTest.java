@@ -5,10 +5,17 @@ import io.locker.memory.MemoryBackendProvider;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
+import io.locker.spi.TimeSource;
+import io.locker.testkit.PauseFreeTime;
 import java.util.concurrent.atomic.AtomicLong;
 
 final class MemoryLockContractTest extends LockContract {
     private static final AtomicLong STORES = new AtomicLong();
+
+    @Override
+    protected TimeSource clock() {
+        return PauseFreeTime.INSTANCE;
+    }
 
     @Override
     protected LockSubject newSubject() {
@@ -18,6 +25,6 @@ final class MemoryLockContractTest extends LockContract {
 
     private static StoreBackend open(BackendUri uri, LockerOptions options) {
         return (StoreBackend)
-                new MemoryBackendProvider().open(new OpenRequest(uri, options.requestTimeout(), options.time()));
+                new MemoryBackendProvider().open(new OpenRequest(uri, options.requestTimeout(), PauseFreeTime.INSTANCE));
     }
 }

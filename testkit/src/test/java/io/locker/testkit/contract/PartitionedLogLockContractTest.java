@@ -3,6 +3,7 @@ package io.locker.testkit.contract;
 import io.locker.memory.MemoryLog;
 import io.locker.spi.PartitionedLog;
 import io.locker.spi.TimeSource;
+import io.locker.testkit.PauseFreeTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -12,8 +13,13 @@ import org.junit.jupiter.api.Tag;
 @RunsReducedContract
 final class PartitionedLogLockContractTest extends LockContract {
     @Override
+    protected TimeSource clock() {
+        return PauseFreeTime.INSTANCE;
+    }
+
+    @Override
     protected LockSubject newSubject() {
-        List<MemoryLog> logs = Stream.generate(() -> new MemoryLog(TimeSource.system()))
+        List<MemoryLog> logs = Stream.generate(() -> new MemoryLog(clock()))
                 .limit(3)
                 .toList();
         return LogLockSubject.of(

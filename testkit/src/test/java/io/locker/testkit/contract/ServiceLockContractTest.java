@@ -1,6 +1,7 @@
 package io.locker.testkit.contract;
 
 import io.locker.spi.TimeSource;
+import io.locker.testkit.PauseFreeTime;
 import io.locker.testkit.service.MemoryService;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +12,13 @@ import org.junit.jupiter.api.Tag;
 @Tag("one-java")
 final class ServiceLockContractTest extends LockContract {
     @Override
+    protected TimeSource clock() {
+        return PauseFreeTime.INSTANCE;
+    }
+
+    @Override
     protected LockSubject newSubject() {
-        return new MemoryServiceSubject(new MemoryService(TimeSource.system()));
+        return new MemoryServiceSubject(new MemoryService(clock()));
     }
 
     /** A service in this process. */

@@ -2,6 +2,7 @@ package io.locker.testkit.contract;
 
 import io.locker.memory.MemoryLog;
 import io.locker.spi.TimeSource;
+import io.locker.testkit.PauseFreeTime;
 import org.junit.jupiter.api.Tag;
 
 /** All that is promised about locks, on a log that does not say when it took an entry. */
@@ -9,8 +10,13 @@ import org.junit.jupiter.api.Tag;
 @Tag("slow")
 final class TimelessLogLockContractTest extends LockContract {
     @Override
+    protected TimeSource clock() {
+        return PauseFreeTime.INSTANCE;
+    }
+
+    @Override
     protected LockSubject newSubject() {
-        MemoryLog log = MemoryLog.withoutTime(TimeSource.system());
+        MemoryLog log = MemoryLog.withoutTime(clock());
         return new LogLockSubject(options -> log.open());
     }
 }

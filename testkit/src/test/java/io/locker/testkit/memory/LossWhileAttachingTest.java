@@ -3,9 +3,11 @@ package io.locker.testkit.memory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.testkit.Await;
+import io.locker.testkit.PauseFreeTime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -19,8 +21,9 @@ final class LossWhileAttachingTest {
 
     @Test
     void isToldAsALoss() throws Exception {
-        try (Locker holder = Locker.open("memory:loss-while-attaching");
-                Locker admin = Locker.open("memory:loss-while-attaching")) {
+        LockerOptions options = LockerOptions.defaults().withTime(PauseFreeTime.INSTANCE);
+        try (Locker holder = Locker.open("memory:loss-while-attaching", options);
+                Locker admin = Locker.open("memory:loss-while-attaching", options)) {
             for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
                 String name = "attempt/" + attempt;
                 try (Hold hold = holder.lock(name).acquire()) {

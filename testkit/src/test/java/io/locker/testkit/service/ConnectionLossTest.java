@@ -12,10 +12,10 @@ import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.api.Release;
 import io.locker.api.Ticket;
-import io.locker.spi.TimeSource;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.LockTable;
 import io.locker.testkit.Await;
+import io.locker.testkit.PauseFreeTime;
 import io.locker.testkit.fault.FaultyService;
 import io.locker.testkit.fault.PausableTime;
 import java.time.Duration;
@@ -33,9 +33,9 @@ import org.junit.jupiter.api.Timeout;
 final class ConnectionLossTest {
     private static final Duration LEASE = Duration.ofSeconds(5);
     private static final LockerOptions OPTIONS =
-            LockerOptions.defaults().withLease(LEASE).withRequestTimeout(Duration.ofSeconds(2));
+            LockerOptions.defaults().withTime(PauseFreeTime.INSTANCE).withLease(LEASE).withRequestTimeout(Duration.ofSeconds(2));
 
-    private final MemoryService service = new MemoryService(TimeSource.system());
+    private final MemoryService service = new MemoryService(PauseFreeTime.INSTANCE);
     private final List<Locker> clients = new ArrayList<>();
     private final Locker a = client();
     private final Locker b = client();
@@ -169,7 +169,7 @@ final class ConnectionLossTest {
     private int takeTurns(Locker client, long end) {
         int turns = 0;
         long last = 0;
-        while (System.nanoTime() - end < 0) {
+        while (turns == 0 || System.nanoTime() - end < 0) {
             try {
                 Hold hold = take(client);
                 assertThat(hold.token().value()).isGreaterThan(last);
@@ -187,7 +187,7 @@ final class ConnectionLossTest {
 
     @Test
     void anUncontendedLockCostsOneCallEach() throws Exception {
-        PausableTime time = new PausableTime(TimeSource.system());
+        PausableTime time = new PausableTime(PauseFreeTime.INSTANCE);
         FaultyService counted = new FaultyService(service.open(), time);
         try (Locker client = Locker.using(counted, OPTIONS.withTime(time).withKeptLocks(false))) {
             take(client).release();

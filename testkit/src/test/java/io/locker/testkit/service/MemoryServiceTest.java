@@ -7,12 +7,12 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.service.ServiceCall.ExecuteCommand;
 import io.locker.service.ServiceConnector;
-import io.locker.spi.TimeSource;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.Reply;
 import io.locker.testkit.Await;
 import io.locker.testkit.ManualHeartbeats;
+import io.locker.testkit.PauseFreeTime;
 import io.locker.testkit.ServiceContract;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 final class MemoryServiceTest extends ServiceContract {
     @Override
     protected ServiceSubject newSubject() {
-        MemoryService service = new MemoryService(TimeSource.system());
+        MemoryService service = new MemoryService(PauseFreeTime.INSTANCE);
         return new ServiceSubject() {
             @Override
             public ServiceConnector open() {
@@ -45,7 +45,7 @@ final class MemoryServiceTest extends ServiceContract {
         private static final Duration LEASE = Duration.ofSeconds(3);
         private static final Duration LONG = Duration.ofSeconds(60);
 
-        private final MemoryService service = new MemoryService(TimeSource.system());
+        private final MemoryService service = new MemoryService(PauseFreeTime.INSTANCE);
         private final ServiceConnector client = service.open();
         private final ManualServiceClient talk = new ManualServiceClient(client);
 
