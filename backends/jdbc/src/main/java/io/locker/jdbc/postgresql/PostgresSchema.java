@@ -97,10 +97,12 @@ final class PostgresSchema {
     }
 
     /**
-     * Says whether this user can call the optional functions. The owner of the tables adds them if they are missing.
+     * Says whether this user can call the optional functions. The owner of the tables adds them and the settings of the
+     * planner, if they are missing.
      */
     boolean prepareOptionalFunctions() {
-        if (hasOptionalFunctions()) {
+        boolean hadFunctions = hasOptionalFunctions();
+        if (hadFunctions && hasPlannerSettings()) {
             return true;
         }
         String add = in(
@@ -112,9 +114,18 @@ final class PostgresSchema {
         try {
             calls.ask(Purpose.REQUEST, (sql, patience) -> sql.all(row -> true, add));
         } catch (NotPermittedException | BackendUnavailableException e) {
-            return false; // everything works without them
+            return hadFunctions; // everything works without them
         }
         return hasOptionalFunctions();
+    }
+
+    /** All functions get them in one transaction, so one function speaks for all. */
+    private boolean hasPlannerSettings() {
+        String query = "select exists (select from pg_proc where oid = to_regproc(?)"
+                + " and 'enable_bitmapscan=off' = any (proconfig))";
+        return calls.ask(
+                Purpose.REQUEST,
+                (sql, patience) -> sql.one(row -> row.getBoolean(1), query, quoted(schema) + ".locker_read"));
     }
 
     private boolean hasOptionalFunctions() {

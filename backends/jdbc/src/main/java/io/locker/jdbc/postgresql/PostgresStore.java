@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The records of locks, by the functions of the schema. */
 final class PostgresStore implements SwapBatcher.Sender {
     private static final String[] NOBODY = {};
+    private static final Pattern INBOX_ID = Pattern.compile("[0-9]{1,18}");
 
     /** A handle of an inbox that none has. */
     private static final long NONE = -1;
@@ -281,7 +283,7 @@ final class PostgresStore implements SwapBatcher.Sender {
     }
 
     private static Long number(String id) {
-        return id.matches("[0-9]{1,18}") ? Long.parseLong(id) : NONE;
+        return INBOX_ID.matcher(id).matches() ? Long.parseLong(id) : NONE;
     }
 
     /** Reads a record; the document of an applied swap is not in the answer. */
