@@ -135,7 +135,8 @@ final class MergeQueue {
         ClaimOutcome outcome = claim.outcome().join();
         if (outcome instanceof ClaimOutcome.Granted granted) {
             failures = 0;
-            work(new MergeTurn(granted.turn(), this), next);
+            TurnRequests requests = new TurnRequests(granted.turn(), claims.time(), claims.workers());
+            work(new MergeTurn(granted.turn(), this, requests), next);
         } else if (outcome instanceof ClaimOutcome.Settled settled) {
             failures = 0;
             take(next, settled.result());
@@ -286,14 +287,14 @@ final class MergeQueue {
         }
         putBack(again);
         if (failures > 0 && !again.isEmpty()) {
-            pause(FIRST_PAUSE << Math.min(failures, MOST_DOUBLINGS), new CompletableFuture<>());
+            pause(FIRST_PAUSE << Math.min(failures, MOST_DOUBLINGS));
         }
         failures++;
     }
 
-    /** Leaves the backend alone for some nanoseconds, or until something is done. */
-    void pause(long nanos, CompletableFuture<?> orUntil) {
-        boolean unused = claims.time().await(claims.time().nanos() + nanos, orUntil);
+    /** Leaves the backend alone for some nanoseconds. */
+    private void pause(long nanos) {
+        boolean unused = claims.time().await(claims.time().nanos() + nanos, new CompletableFuture<>());
     }
 
     private boolean mayTry(Submission one, RuntimeException why, boolean wasKnown, long now) {

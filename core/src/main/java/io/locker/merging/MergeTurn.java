@@ -1,13 +1,13 @@
 package io.locker.merging;
 
-import io.locker.api.LockException;
-import io.locker.api.LockLostException;
 import io.locker.api.OperationId;
 import io.locker.merging.WorkClaims.Turn;
 import io.locker.merging.WorkFormat.Numbered;
 import io.locker.merging.WorkFormat.Parcel;
+import io.locker.spi.TimeSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,19 +25,26 @@ final class MergeTurn {
     /** After how many rounds others get their turn, also those who want the lock for something else. */
     private static final int ROUNDS = 32;
 
-    private static final long PAUSE = 50_000_000L;
+    /** A turn that lasts longer than so many rounds is busy enough to send its results on a second thread. */
+    private static final int ROUNDS_ON_ONE_THREAD = 2;
+
+    /** After a batch of so many nanoseconds, waiting for the backend costs less than a batch without the others. */
+    private static final long SLOW_BATCH = 4_000_000L;
 
     private final Turn turn;
     private final MergeQueue queue;
+    private final TurnRequests requests;
     /** All that was seen in this turn: what comes in two claims, or is seen again, is done once. */
     private final Map<OperationId, EncodedOperation> seen = new HashMap<>();
 
     private final Map<String, Long> leastOpen = new HashMap<>();
-    private final Map<String, String> told = new HashMap<>();
+    private final Set<String> told = new HashSet<>();
     private final Map<Submission, EncodedOperation> own = new LinkedHashMap<>();
     private final Map<String, RemoteWork> others = new LinkedHashMap<>();
     private final CompletableFuture<Boolean> over = new CompletableFuture<>();
     private volatile boolean stopped;
+    private int round;
+    private long lastBatchNanos;
 
     /** What one claim of another client came with. */
     private record RemoteWork(List<EncodedOperation> items, int longestResult) {
@@ -52,7 +59,8 @@ final class MergeTurn {
         }
     }
 
-    MergeTurn(Turn turn, MergeQueue queue) {
+    MergeTurn(Turn turn, MergeQueue queue, TurnRequests requests) {
+        this.requests = requests;
         this.turn = turn;
         this.queue = queue;
     }
@@ -82,13 +90,14 @@ final class MergeTurn {
         try {
             addOwn(claimed);
             int rounds = work.isFlight() ? 1 : ROUNDS;
-            for (int round = 0; round < rounds && goesOn(); round++) {
+            for (round = 0; round < rounds && goesOn(); round++) {
                 List<EncodedOperation> due = gather(work);
                 if (due.isEmpty() && others.isEmpty() && own.isEmpty()) {
                     break;
                 }
                 serve(due, work);
             }
+            requests.finish();
         } finally {
             CompletableFuture<?> unused = turn.release().whenComplete((release, failure) -> over.complete(true));
         }
@@ -98,7 +107,9 @@ final class MergeTurn {
         int size = work.largestBatch();
         for (int from = 0; from < due.size() && goesOn(); from += size) {
             List<EncodedOperation> batch = new ArrayList<>(due.subList(from, Math.min(due.size(), from + size)));
+            long began = TimeSource.system().nanos();
             new BatchApplier(turn.hold(), work.worker(), () -> late(work)).apply(batch);
+            lastBatchNanos = TimeSource.system().nanos() - began;
             tell();
         }
         if (due.isEmpty()) {
@@ -110,7 +121,7 @@ final class MergeTurn {
     private List<EncodedOperation> gather(MergeWorkerConfig work) {
         addOwn(queue.takeGathered());
         waiting().forEach((claim, text) -> {
-            if (!others.containsKey(claim) && !told.containsKey(claim)) {
+            if (!others.containsKey(claim) && !told.contains(claim)) {
                 add(claim, text, work);
             }
         });
@@ -130,17 +141,14 @@ final class MergeTurn {
 
     /** Asks the backend, which answers with what waits by now; that may be more than was known here. */
     private List<EncodedOperation> late(MergeWorkerConfig work) {
-        boolean unused = settle(Map.of());
+        boolean unused = requests.settle(Map.of());
         return gather(work);
     }
 
-    /** What cannot be read now waits for the next turn. */
+    /** While this client has operations ready, a fast worker does not wait for the backend. */
     private Map<String, String> waiting() {
-        try {
-            return turn.waiting();
-        } catch (LockException e) {
-            return Map.of();
-        }
+        long patience = lastBatchNanos < SLOW_BATCH ? 0 : lastBatchNanos / 4;
+        return own.isEmpty() ? requests.waiting() : requests.waitingWithin(patience);
     }
 
     private void addOwn(List<Submission> submissions) {
@@ -188,11 +196,18 @@ final class MergeTurn {
             }
         });
         boolean anyFailed = own.values().stream().anyMatch(EncodedOperation::isSettled);
-        if ((!results.isEmpty() || anyFailed) && settle(results)) {
-            told.putAll(results);
-            others.keySet().removeAll(results.keySet());
+        if (round >= ROUNDS_ON_ONE_THREAD && !anyFailed) {
+            requests.settleInBackground(results);
+            markTold(results.keySet());
+        } else if ((!results.isEmpty() || anyFailed) && requests.settle(results)) {
+            markTold(results.keySet());
             completeOwn(true);
         }
+    }
+
+    private void markTold(Set<String> claims) {
+        told.addAll(claims);
+        others.keySet().removeAll(claims);
     }
 
     /**
@@ -211,20 +226,5 @@ final class MergeTurn {
                 queue.complete(one, item.outcome());
             }
         }
-    }
-
-    /** Settles, and tries again for as long as the hold is valid: telling twice does no harm. */
-    private boolean settle(Map<String, String> results) {
-        while (turn.hold().isValid()) {
-            try {
-                turn.settle(results);
-                return true;
-            } catch (LockLostException | IllegalStateException e) {
-                return false;
-            } catch (LockException e) {
-                queue.pause(PAUSE, turn.hold().lost());
-            }
-        }
-        return false;
     }
 }

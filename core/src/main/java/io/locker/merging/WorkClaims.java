@@ -103,7 +103,7 @@ public interface WorkClaims {
         record Failed(RuntimeException why, boolean wasKnown) implements ClaimOutcome {}
     }
 
-    /** A hold under which the work of others can be done. For one thread. */
+    /** A hold under which the work of others can be done. For one thread at a time. */
     interface Turn {
 
         /**

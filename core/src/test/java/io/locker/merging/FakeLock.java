@@ -39,6 +39,9 @@ final class FakeLock {
     /** What the next claims fail with, each once. */
     final Deque<RuntimeException> failures = new ArrayDeque<>();
 
+    /** Results reach the lock only once this is complete. */
+    volatile CompletableFuture<Boolean> resultsMayArrive = CompletableFuture.completedFuture(true);
+
     private @Nullable FakeClaim holder;
 
     MergePointRegistry client(String name) {
@@ -145,6 +148,7 @@ final class FakeLock {
 
         @Override
         public void settle(Map<String, String> results) {
+            resultsMayArrive.join();
             synchronized (FakeLock.this) {
                 if (holder != this) {
                     throw new LockLostException(

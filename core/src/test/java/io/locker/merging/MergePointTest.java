@@ -81,6 +81,56 @@ class MergePointTest {
         assertThat(shop.sum() + idle.sum()).isEqualTo(1111);
     }
 
+    /** Lets the batch that waits end, and waits for the next one, which has one more operation of the holder. */
+    private static CompletableFuture<Integer> nextRound(MergePoint<Integer, Integer> holder, Shop shop)
+            throws InterruptedException {
+        CompletableFuture<Integer> next = holder.submitAsync(1);
+        shop.mayBegin.release();
+        shop.awaitBatch();
+        return next;
+    }
+
+    /** Runs a turn of four batches. The third has another client's operation, whose result is held up on its way. */
+    private CompletableFuture<Integer> resultHeldUpInABusyTurn(Shop shop) throws Exception {
+        MergePoint<Integer, Integer> holder = point(lock.client("a"), shop);
+        CompletableFuture<Integer> first = holder.submitAsync(1);
+        shop.awaitBatch();
+        CompletableFuture<Integer> second = nextRound(holder, shop);
+        CompletableFuture<Integer> other = point(lock.client("b"), shop).submitAsync(10);
+        lock.awaitWaiters(1);
+        lock.resultsMayArrive = new CompletableFuture<>();
+        CompletableFuture<Integer> third = nextRound(holder, shop);
+        CompletableFuture<Integer> fourth = nextRound(holder, shop);
+        shop.mayBegin.release(10);
+
+        assertThat(List.of(get(first), get(second), get(third), get(fourth))).containsExactly(1, 2, 3, 14);
+        assertThat(other).isNotDone();
+        return other;
+    }
+
+    @Test
+    void aBusyHolderWorksOnWhileResultsTravelAndKeepsTheLockUntilTheyArrive() throws Exception {
+        Shop shop = new Shop();
+        CompletableFuture<Integer> other = resultHeldUpInABusyTurn(shop);
+
+        lock.resultsMayArrive.complete(true);
+
+        assertThat(get(other)).isEqualTo(13);
+        assertThat(shop.batches).extracting(List::size).containsExactly(1, 1, 2, 1);
+    }
+
+    @Test
+    void anOperationWhoseResultIsOnItsWayWhenTheHoldIsLostComesAgainWithItsId() throws Exception {
+        Shop shop = new Shop();
+        CompletableFuture<Integer> other = resultHeldUpInABusyTurn(shop);
+
+        lock.loseHold();
+        lock.resultsMayArrive.complete(true);
+
+        assertThat(get(other)).isEqualTo(14);
+        assertThat(shop.batches.get(4)).containsExactly(shop.batches.get(2).get(1));
+    }
+
     @Test
     void theNextHolderGetsWhatALostOneHadWithTheSameIds() throws Exception {
         Shop shop = new Shop();
