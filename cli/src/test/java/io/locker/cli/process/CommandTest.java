@@ -22,8 +22,8 @@ abstract class CommandTest {
     static final Duration FILLS_CACHE = Duration.ofMinutes(2);
 
     /**
-     * A lease whose end a test waits for. It outlasts a pause of three seconds just before a heartbeat. So does a command
-     * under it, if {@code --kill-after} is short: the command is ended that much earlier.
+     * A lease whose end a test waits for. It outlasts a pause of three seconds just before a heartbeat. So does a
+     * command under it, if {@code --kill-after} is short: the command is ended that much earlier.
      */
     private static final String SHORT_TTL = "6s";
 

@@ -49,7 +49,8 @@ final class KilledMergers {
 
     /** One client and its callers. */
     private final class Merger {
-        private final Client client = subject.open(LockerOptions.defaults().withTime(PauseFreeTime.INSTANCE).withLease(LEASE));
+        private final Client client = subject.open(
+                LockerOptions.defaults().withTime(PauseFreeTime.INSTANCE).withLease(LEASE));
         private final List<Future<?>> callers = new ArrayList<>();
         private volatile boolean ends;
 

@@ -161,7 +161,7 @@ public final class RaftLog implements ReplicatedLog {
     }
 
     /** Returns the engine's part; throws IllegalStateException while this node does not take part. */
-    private Node node() {
+    Node node() {
         RaftGroupService present = service;
         Node node = present == null ? null : present.getRaftNode();
         if (node == null) {

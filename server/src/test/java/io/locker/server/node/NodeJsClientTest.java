@@ -71,8 +71,7 @@ class NodeJsClientTest {
     void begin() {
         cluster = TestCluster.start(root.resolve("nodes"), 1);
         proxy = new FaultProxy(cluster.port(0));
-        locker = Locker.open(
-                cluster.uri(), new LockerOptions(LEASE, Await.SOON, "java", TimeSource.system()));
+        locker = Locker.open(cluster.uri(), new LockerOptions(LEASE, Await.SOON, "java", TimeSource.system()));
     }
 
     @AfterEach

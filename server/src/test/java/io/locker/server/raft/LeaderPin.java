@@ -2,12 +2,10 @@ package io.locker.server.raft;
 
 import com.alipay.sofa.jraft.Node;
 import io.locker.server.log.ReplicatedLog;
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Keeps the leader of nodes in this process while the machine is busy or stands still, by a long election timeout.
@@ -18,8 +16,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 public final class LeaderPin {
     private static final int ELECTION_TIMEOUT_MILLIS = 10_000;
-    private static final Method NODE =
-            ReflectionSupport.findMethod(RaftLog.class, "node").orElseThrow();
 
     private final Map<Node, Integer> configuredTimeouts = new ConcurrentHashMap<>();
 
@@ -45,7 +41,7 @@ public final class LeaderPin {
 
     private static Optional<Node> node(ReplicatedLog log) {
         try {
-            return Optional.ofNullable((Node) ReflectionSupport.invokeMethod(NODE, log));
+            return Optional.of(((RaftLog) log).node());
         } catch (IllegalStateException e) {
             return Optional.empty(); // it takes no part yet
         }

@@ -362,7 +362,8 @@ abstract class WaitingContract extends ContractPart {
             all += others.get() - before + 1;
             turns++;
             hold.release();
-        } while (turns < all / 200 || System.nanoTime() - begin < Duration.ofSeconds(3).toNanos());
+        } while (turns < all / 200
+                || System.nanoTime() - begin < Duration.ofSeconds(3).toNanos());
 
         end.set(true);
         for (CompletableFuture<Integer> other : busy) {

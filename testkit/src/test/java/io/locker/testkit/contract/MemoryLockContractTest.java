@@ -24,7 +24,7 @@ final class MemoryLockContractTest extends LockContract {
     }
 
     private static StoreBackend open(BackendUri uri, LockerOptions options) {
-        return (StoreBackend)
-                new MemoryBackendProvider().open(new OpenRequest(uri, options.requestTimeout(), PauseFreeTime.INSTANCE));
+        return (StoreBackend) new MemoryBackendProvider()
+                .open(new OpenRequest(uri, options.requestTimeout(), PauseFreeTime.INSTANCE));
     }
 }

@@ -19,9 +19,8 @@ final class PartitionedLogLockContractTest extends LockContract {
 
     @Override
     protected LockSubject newSubject() {
-        List<MemoryLog> logs = Stream.generate(() -> new MemoryLog(clock()))
-                .limit(3)
-                .toList();
+        List<MemoryLog> logs =
+                Stream.generate(() -> new MemoryLog(clock())).limit(3).toList();
         return LogLockSubject.of(
                 options -> PartitionedLog.of(logs.stream().map(MemoryLog::open).toList()));
     }

@@ -32,8 +32,10 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 final class ConnectionLossTest {
     private static final Duration LEASE = Duration.ofSeconds(5);
-    private static final LockerOptions OPTIONS =
-            LockerOptions.defaults().withTime(PauseFreeTime.INSTANCE).withLease(LEASE).withRequestTimeout(Duration.ofSeconds(2));
+    private static final LockerOptions OPTIONS = LockerOptions.defaults()
+            .withTime(PauseFreeTime.INSTANCE)
+            .withLease(LEASE)
+            .withRequestTimeout(Duration.ofSeconds(2));
 
     private final MemoryService service = new MemoryService(PauseFreeTime.INSTANCE);
     private final List<Locker> clients = new ArrayList<>();

@@ -242,7 +242,8 @@ final class PostgresFaultTest {
         @DetectsKnownFault("U11")
         void thatAreLostAreMadeUpForByLooking() throws Exception {
             try (Locker holder = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
-                    Locker waiter = Locker.open(proxy.through(testSchema.address("lookAgain=400")), PostgresTestSchema.PATIENT)) {
+                    Locker waiter = Locker.open(
+                            proxy.through(testSchema.address("lookAgain=400")), PostgresTestSchema.PATIENT)) {
                 assertThat(waiter.capabilities().has(Capability.PUSH)).isTrue();
                 Hold hold = holder.lock("fault/42").acquire();
                 CompletableFuture<Hold> turn = waiter.lock("fault/42").acquireAsync();

@@ -118,7 +118,8 @@ final class PostgresSettingsTest {
     void ofASearchPathDoNotHideTheTables() throws Exception {
         testSchema.run("create schema SCHEMA", "create table SCHEMA.pg_class (n int)");
         for (String path : List.of("nowhere", testSchema.schema() + ",pg_catalog", "")) {
-            try (Locker locker = Locker.open(testSchema.address("options=-c%20search_path=" + path), PostgresTestSchema.PATIENT);
+            try (Locker locker = Locker.open(
+                            testSchema.address("options=-c%20search_path=" + path), PostgresTestSchema.PATIENT);
                     Hold hold = locker.lock("settings/42").acquire()) {
                 assertThat(hold.isValid()).isTrue();
             }
