@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 
 /** Makes the tables of a new schema, and refuses what this version cannot use. */
 final class PostgresSchema {
@@ -23,8 +22,29 @@ final class PostgresSchema {
             """;
 
     /** What optional.sql makes. A function that changes gets a new name, because installed ones stay as they are. */
-    private static final List<String> OPTIONAL =
-            List.of("locker_swap_batch", "locker_swap_uncontended", "locker_delta", "locker_splice");
+    private static final String HAS_OPTIONAL = """
+            (select count(*) = 4 from pg_proc where pronamespace = to_regnamespace('@schema@')
+              and proname in ('locker_swap_batch', 'locker_swap_uncontended', 'locker_delta', 'locker_splice')
+              and has_function_privilege(oid, 'execute'))""";
+
+    /** What planner.sql sets. Replacing a function drops its settings, so each one counts. */
+    private static final String HAS_PLANNER_SETTINGS = """
+            (select count(*) = 4 from pg_proc where pronamespace = to_regnamespace('@schema@')
+              and proname in ('locker_read', 'locker_swap', 'locker_swap_uncontended', 'locker_splice')
+              and 'enable_bitmapscan=off' = any (proconfig))""";
+
+    /** Gives up soon behind an open transaction: the server would wait on after the client has gone. */
+    private static final String AS_OWNER = """
+            do $locker$ begin
+            if (select pg_get_userbyid(relowner) = current_user from pg_class
+                where oid = '@schema@.locker_lock'::regclass) then
+              perform set_config('lock_timeout', '1s', true);
+              perform pg_advisory_xact_lock(hashtextextended('locker schema @schema@', 0));
+              if not @condition@ then
+                @script@
+              end if;
+            end if;
+            end $locker$""";
 
     private final String schema;
     private final PostgresRequestSender calls;
@@ -62,7 +82,7 @@ final class PostgresSchema {
     }
 
     private static String definitions() {
-        return resource("schema.sql") + "\n" + resource("optional.sql");
+        return resource("schema.sql") + "\n" + resource("optional.sql") + resource("planner.sql");
     }
 
     private static String resource(String name) {
@@ -101,40 +121,30 @@ final class PostgresSchema {
      * planner, if they are missing.
      */
     boolean prepareOptionalFunctions() {
-        boolean hadFunctions = hasOptionalFunctions();
-        if (hadFunctions && hasPlannerSettings()) {
+        boolean hasFunctions = ensure(HAS_OPTIONAL, "optional.sql");
+        if (hasFunctions) {
+            boolean unused = ensure(HAS_PLANNER_SETTINGS, "planner.sql");
+        }
+        return hasFunctions;
+    }
+
+    /** Runs a script as the owner unless a condition holds, and says whether it holds afterwards. */
+    private boolean ensure(String condition, String script) {
+        if (holds(condition)) {
             return true;
         }
-        String add = in(
-                schema,
-                "do $locker$ begin\nif (select pg_get_userbyid(relowner) = current_user from pg_class"
-                        + " where oid = '@schema@.locker_lock'::regclass) then\n"
-                        + "perform pg_advisory_xact_lock(hashtextextended('locker schema', 0));\n"
-                        + resource("optional.sql") + "end if;\nend $locker$");
+        String add = in(schema, AS_OWNER.replace("@condition@", condition).replace("@script@", resource(script)));
         try {
             calls.ask(Purpose.REQUEST, (sql, patience) -> sql.all(row -> true, add));
         } catch (NotPermittedException | BackendUnavailableException e) {
-            return hadFunctions; // everything works without them
+            return false; // everything works without it
         }
-        return hasOptionalFunctions();
+        return holds(condition);
     }
 
-    /** All functions get them in one transaction, so one function speaks for all. */
-    private boolean hasPlannerSettings() {
-        String query = "select exists (select from pg_proc where oid = to_regproc(?)"
-                + " and 'enable_bitmapscan=off' = any (proconfig))";
-        return calls.ask(
-                Purpose.REQUEST,
-                (sql, patience) -> sql.one(row -> row.getBoolean(1), query, quoted(schema) + ".locker_read"));
-    }
-
-    private boolean hasOptionalFunctions() {
-        String count = "select count(*) from pg_proc where pronamespace = to_regnamespace(?)"
-                + " and proname = any (?::name[]) and has_function_privilege(oid, 'execute')";
-        String[] names = OPTIONAL.toArray(String[]::new);
-        return calls.ask(
-                Purpose.REQUEST,
-                (sql, patience) -> sql.one(row -> row.getInt(1) == names.length, count, quoted(schema), names));
+    private boolean holds(String condition) {
+        String query = in(schema, "select " + condition);
+        return calls.ask(Purpose.REQUEST, (sql, patience) -> sql.one(row -> row.getBoolean(1), query));
     }
 
     /** After an unknown outcome it may be done again, so that is no other than none. */

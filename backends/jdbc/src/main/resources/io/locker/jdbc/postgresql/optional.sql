@@ -1,4 +1,4 @@
--- Functions and settings that only save time. A client uses the functions where it finds them all and may call them.
+-- Functions that only save time. A client uses them where it finds them all and may call them.
 
 -- Swaps different locks in one transaction; each element of the arrays is an argument of locker_swap. The function waits
 -- for no turn, so two calls cannot deadlock: a lock whose turn somebody else has gets no row in the answer. Most swaps
@@ -166,16 +166,4 @@ begin
     end if;
   end if;
 end $$;
-
--- A busy lock leaves dead rows under its name until the next vacuum. A plain index scan marks their entries, and later
--- scans skip them. The bitmap and sequential scans that the planner prefers for small tables visit them all each time.
--- Without sequential scans, the plan for locker_epoch looks costly enough for the JIT compiler, so that is off too.
-alter function @schema@.locker_read
-  set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off;
-alter function @schema@.locker_swap
-  set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off;
-alter function @schema@.locker_swap_uncontended
-  set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off;
-alter function @schema@.locker_splice
-  set plan_cache_mode = force_generic_plan set enable_seqscan = off set enable_bitmapscan = off set jit = off;
 

@@ -80,4 +80,25 @@ final class PostgresPlanTest {
 
         assertThat(slowScansOf(READ)).isZero();
     }
+
+    @Test
+    void aClientOpensWithoutTheSettingsWhileAnAdministratorChangesTheFunctions() throws SQLException {
+        testSchema.run("alter function SCHEMA.locker_read reset all");
+        try (Connection administrator = testSchema.connect();
+                Statement statement = administrator.createStatement()) {
+            administrator.setAutoCommit(false);
+            statement.execute("alter function " + testSchema.schema() + ".locker_read cost 101");
+
+            try (StoreBackend store = testSchema.open()) {
+                assertThat(store.read(NAME).inbox()).hasSize(1);
+            }
+
+            try (ResultSet blocked = statement.executeQuery(
+                    "select pid from pg_stat_activity where pg_backend_pid() = any (pg_blocking_pids(pid))")) {
+                assertThat(blocked.next())
+                        .as("a request still waits at the server")
+                        .isFalse();
+            }
+        }
+    }
 }
