@@ -97,6 +97,14 @@ final class MergeTurn {
                 }
                 serve(due, work);
             }
+        } finally {
+            end();
+        }
+    }
+
+    /** The release must not overtake results that are on their way, or the next holder would repeat their work. */
+    private void end() {
+        try {
             requests.finish();
         } finally {
             CompletableFuture<?> unused = turn.release().whenComplete((release, failure) -> over.complete(true));
