@@ -109,7 +109,7 @@ class MergePointTest {
     }
 
     @Test
-    void aBusyHolderWorksOnWhileResultsTravelAndKeepsTheLockUntilTheyArrive() throws Exception {
+    void aBusyHolderWorksOnWhileResultsTravel() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> other = resultHeldUpInABusyTurn(shop);
 
@@ -120,7 +120,7 @@ class MergePointTest {
     }
 
     @Test
-    void anOperationWhoseResultIsOnItsWayWhenTheHoldIsLostComesAgainWithItsId() throws Exception {
+    void workWhoseResultIsLostWithTheHoldComesAgain() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> other = resultHeldUpInABusyTurn(shop);
 

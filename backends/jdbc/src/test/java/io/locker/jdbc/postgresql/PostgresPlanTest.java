@@ -70,7 +70,7 @@ final class PostgresPlanTest {
     }
 
     @Test
-    void theOwnerAddsTheSettingsToAnInstalledSchemaAndItsDataStay() throws SQLException {
+    void theOwnerAddsTheSettingsToAnInstalledSchema() throws SQLException {
         testSchema.run("alter function SCHEMA.locker_read reset all");
         assertThat(slowScansOf(READ)).isPositive();
 
@@ -82,7 +82,7 @@ final class PostgresPlanTest {
     }
 
     @Test
-    void aClientOpensWithoutTheSettingsWhileAnAdministratorChangesTheFunctions() throws SQLException {
+    void aClientOpensWhileSomebodyChangesTheFunctions() throws SQLException {
         testSchema.run("alter function SCHEMA.locker_read reset all");
         try (Connection administrator = testSchema.connect();
                 Statement statement = administrator.createStatement()) {
