@@ -12,11 +12,11 @@ final class SettingsHelp {
                 Usage: locker server [--SETTING VALUE ...] [--config FILE]
                        locker server restore BACKUP --cluster NAME [--SETTING VALUE ...] [--config FILE]
 
-                Runs one node of the lock server. Alone on this machine unless told otherwise. Each setting may stand on
-                the command line, in the environment, or in the file, whichever comes first.
+                Runs one node of the lock server. By default, it runs alone and serves only this machine.
+                The command line overrides the environment, and the environment overrides the file.
 
-                restore makes the data of a node of a new cluster from a back-up (locker cluster backup), or from the
-                data directory of a node that does not run, and ends.
+                restore creates a node's data for a new cluster, and exits. It reads a back-up (locker cluster backup)
+                or the data directory of a stopped node.
 
                 """);
         for (Setting setting : Setting.values()) {
@@ -35,7 +35,7 @@ final class SettingsHelp {
     /** For the documents. */
     static String table() {
         StringBuilder table =
-                new StringBuilder("| Command line and file | Environment | Unless set | What it is |\n|--|--|--|--|\n");
+                new StringBuilder("| Command line and file | Environment | Default | What it is |\n|--|--|--|--|\n");
         for (Setting setting : Setting.values()) {
             table.append("| `--")
                     .append(setting.key())
