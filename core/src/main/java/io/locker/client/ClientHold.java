@@ -229,7 +229,7 @@ final class ClientHold {
         signals.contended();
     }
 
-    /** The backend no longer vouches for the grant, unless the session is over, which others see first. */
+    /** Ends the hold. If its session is lost too, the reason is that of the session, whichever thread comes first. */
     void takenAway(Loss.Reason reason, String detail) {
         Loss.Reason overdue = handle.session().overdue();
         lose(overdue == null ? reason : overdue, detail);
@@ -364,7 +364,7 @@ final class ClientHold {
 
     /** Somebody else has ended the hold, or the store has. */
     private RuntimeException ended(String detail) {
-        lose(Loss.Reason.BROKEN, detail);
+        takenAway(Loss.Reason.BROKEN, detail);
         return state.get() == State.RELEASED ? released() : new LockLostException(loss(), null, null);
     }
 
@@ -411,7 +411,7 @@ final class ClientHold {
     /** Ends the hold, and has somebody tell the store. */
     void endBy(Executor sender) {
         if (isPastDeadline() && state.get() == State.HELD) {
-            lose(Loss.Reason.EXPIRED, "The deadline has passed.");
+            takenAway(Loss.Reason.EXPIRED, "The deadline has passed.");
             client.threads().request(() -> sendRelease(lingerMicros()));
         }
         if (state.compareAndSet(State.HELD, State.RELEASED)) {

@@ -161,7 +161,11 @@ public final class SessionLifecycle {
         ended = ended || phase == Phase.LOST;
     }
 
+    /** The first end counts: an answer that comes late changes neither the phase nor the reason. */
     private void lose(Loss.Reason why, long now) {
+        if (phase == Phase.LOST || phase == Phase.CLOSED) {
+            return;
+        }
         phase = Phase.LOST;
         lostBy = why;
         nextAt = now;

@@ -55,6 +55,38 @@ class SessionLifecycleTest {
     }
 
     @Test
+    void aLateAnswerDoesNotHideThePause() {
+        beat();
+        now = keeper.deadline() + 1;
+
+        keeper.answer(new BackendResponse.Alive(false), now);
+
+        assertThat(keeper.lostBy()).isEqualTo(Loss.Reason.PAUSED);
+        assertThat(keeper.isEnded()).isTrue();
+    }
+
+    @Test
+    void aLateAnswerLeavesAClosedSessionClosed() {
+        beat();
+        keeper.close(now);
+
+        keeper.answer(new BackendResponse.Alive(false), now);
+
+        assertThat(keeper.phase()).isEqualTo(SessionLifecycle.Phase.CLOSED);
+        assertThat(keeper.isEnded()).isTrue();
+    }
+
+    @Test
+    void aSessionThatTheBackendEndsEarlyHasExpired() {
+        beat();
+
+        keeper.answer(new BackendResponse.Alive(false), now);
+
+        assertThat(keeper.phase()).isEqualTo(SessionLifecycle.Phase.LOST);
+        assertThat(keeper.lostBy()).isEqualTo(Loss.Reason.EXPIRED);
+    }
+
+    @Test
     void aHeartbeatThatIsNotAnsweredIsTheBackends() {
         beat();
 
