@@ -85,6 +85,9 @@ interface BackendAdapter {
         /** Nobody needs updates about this claim any more. */
         void forget(ClaimUpdateTracker handle);
 
+        /** Waits until a thread that is handing out the updates of one answer has handed out all of them. No I/O. */
+        void awaitDelivery();
+
         /**
          * Talks to the backend on this thread until there is nothing to ask, somebody else does, or the caller has what
          * it came for; what is left then goes on on another thread.
@@ -331,6 +334,11 @@ interface BackendAdapter {
         @Override
         public final void forget(ClaimUpdateTracker handle) {
             guarded(() -> handles.remove(handle.id(), handle));
+        }
+
+        @Override
+        public final void awaitDelivery() {
+            guarded(() -> {});
         }
 
         @Override

@@ -347,6 +347,7 @@ public final class LockClient implements AutoCloseable {
         ClaimUpdateTracker handle = adapter.want(
                 name, session, new LockOperation.BreakHolds(id, holder(), reason), (from, told) -> done.complete(told));
         ClaimUpdate updates = TimedWaits.awaitUpdate(this, done, handle.driver());
+        handle.driver().awaitDelivery(); // the same answer ends this client's own holds
         handle.driver().forget(handle);
         if (updates instanceof ClaimUpdate.Failed failed) {
             throw LockFailureTranslator.about("name=" + name.value(), failed.why());

@@ -107,6 +107,11 @@ final class StoreLockDriver implements BackendAdapter.ClaimDriver {
     }
 
     @Override
+    public void awaitDelivery() {
+        guard.with(() -> {});
+    }
+
+    @Override
     public void forget(ClaimUpdateTracker handle) {
         handles.remove(handle.id(), handle);
     }
