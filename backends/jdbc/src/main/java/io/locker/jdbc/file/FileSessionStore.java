@@ -159,21 +159,21 @@ final class FileSessionStore implements StoreSessions {
         if (rows.isEmpty()) {
             return Set.of();
         }
+        Set<Long> free = new HashSet<>();
         try {
             SessionFileLocks locks = SessionFileLocks.of(lockFile);
-            Set<Long> free = locks.takeFree(rows.stream().map(Row::number).toList());
-            try {
-                List<Row> over = rows.stream()
-                        .filter(row ->
-                                free.contains(row.number) || observer.stoodStill(row.id, row.beat, row.timeToLive))
-                        .toList();
-                return over.isEmpty() ? Set.of() : repeatable(() -> connection.write(sql -> bury(sql, over, free)));
-            } finally {
-                locks.release(free);
+            for (Row row : rows) {
+                if (locks.isFree(row.number)) {
+                    free.add(row.number);
+                }
             }
         } catch (IOException e) {
             throw errors.locksUnavailable(e);
         }
+        List<Row> over = rows.stream()
+                .filter(row -> free.contains(row.number) || observer.stoodStill(row.id, row.beat, row.timeToLive))
+                .toList();
+        return over.isEmpty() ? Set.of() : repeatable(() -> connection.write(sql -> bury(sql, over, free)));
     }
 
     private static Set<String> bury(SqliteStatements sql, List<Row> over, Set<Long> free) throws SQLException {
@@ -196,7 +196,7 @@ final class FileSessionStore implements StoreSessions {
     private LockedByte lock(long number) {
         try {
             SessionFileLocks locks = SessionFileLocks.of(lockFile);
-            if (locks.takeFree(List.of(number)).isEmpty()) {
+            if (!locks.take(number)) {
                 throw errors.unavailable("The byte of a new session in the file locker.sessions is locked by another"
                         + " program; end that program.");
             }
@@ -247,7 +247,7 @@ final class FileSessionStore implements StoreSessions {
 
         void release() {
             try {
-                locks.release(Set.of(number));
+                locks.release(number);
             } catch (IOException e) {
                 // The channel is closed, and the lock with it.
             }

@@ -8,11 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -39,6 +36,10 @@ final class SessionFileLocks {
     private static final ReentrantLock OPENING = new ReentrantLock();
 
     private final FileChannel channel;
+
+    /** Java refuses two locks of one process on a byte, also shared ones. */
+    private final ReentrantLock probing = new ReentrantLock();
+
     private final Map<Long, FileLock> held = new ConcurrentHashMap<>();
 
     private SessionFileLocks(FileChannel channel) {
@@ -55,7 +56,7 @@ final class SessionFileLocks {
             Object identity = key == null ? file.toRealPath() : key;
             SessionFileLocks known = BY_FILE.get(identity);
             if (known == null || !known.channel.isOpen()) {
-                known = new SessionFileLocks(FileChannel.open(file, StandardOpenOption.WRITE));
+                known = new SessionFileLocks(FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE));
                 BY_FILE.put(identity, known);
             }
             return known;
@@ -64,28 +65,29 @@ final class SessionFileLocks {
         }
     }
 
-    /** Takes the locks of those numbers that nobody has, and returns these; this process has them until it releases. */
-    Set<Long> takeFree(Collection<Long> numbers) throws IOException {
-        Set<Long> taken = new HashSet<>();
-        for (long number : numbers) {
-            if (take(number)) {
-                taken.add(number);
-            }
-        }
-        return taken;
-    }
-
-    /** Gives locks back; one that this process does not have is no fault. */
-    void release(Collection<Long> numbers) throws IOException {
-        for (long number : numbers) {
-            FileLock lock = held.remove(number);
-            if (lock != null) {
-                lock.release();
-            }
+    /** Says whether no session has a byte. The probe is a shared lock, which does not disturb other probes. */
+    boolean isFree(long number) throws IOException {
+        probing.lock();
+        try (FileLock probe = channel.tryLock(number, 1, true)) {
+            return probe != null;
+        } catch (OverlappingFileLockException e) {
+            // A session of this process has it.
+            return false;
+        } finally {
+            probing.unlock();
         }
     }
 
-    private boolean take(long number) throws IOException {
+    /** Gives a byte back; one that this process does not have is no fault. */
+    void release(long number) throws IOException {
+        FileLock lock = held.remove(number);
+        if (lock != null) {
+            lock.release();
+        }
+    }
+
+    /** Locks a byte for a session, unless somebody has it. */
+    boolean take(long number) throws IOException {
         try {
             FileLock lock = channel.tryLock(number, 1, false);
             if (lock != null) {

@@ -28,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -270,6 +271,32 @@ final class FileFaultTest {
 
                 assertThat(store.sessions().beat("alive")).isTrue();
                 assertThat(other.ask("bury alive")).isEqualTo("false");
+            }
+        }
+
+        @Test
+        void twoClientsThatProbeADeadSessionBothFindItDead() throws Exception {
+            ExecutorService threads = Executors.newFixedThreadPool(2);
+            CyclicBarrier start = new CyclicBarrier(2);
+            try (StoreBackend one = open(LONG);
+                    StoreBackend other = open(LONG)) {
+                List<Callable<Set<String>>> probes = Stream.of(one, other)
+                        .<Callable<Set<String>>>map(store -> () -> {
+                            start.await();
+                            return store.sessions().bury(Set.of("dead"));
+                        })
+                        .toList();
+                for (int round = 0; round < 50; round++) {
+                    FileDatabaseInspector.change(
+                            directory(),
+                            "insert into locker_session (id, number, beat, time_to_live, opened_at, holder)"
+                                    + " values ('dead', 999, 0, 3600000, 0, 'holder')");
+                    for (Future<Set<String>> found : threads.invokeAll(probes)) {
+                        assertThat(found.get()).containsExactly("dead");
+                    }
+                }
+            } finally {
+                threads.shutdownNow();
             }
         }
 
