@@ -116,6 +116,9 @@
     <test.alone>none</test.alone>
     <!-- Tests run much code a few times, and to compile it well takes longer. Empty where they compute for minutes. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.compiler>
+    <!-- Huge pages where the system offers them; the other options keep Java quiet where it does not. -->
+    <test.jvm.pages>-XX:+UseTransparentHugePages ${test.jvm.quiet}</test.jvm.pages>
+    <test.jvm.quiet>-XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -Xlog:pagesize=off</test.jvm.quiet>
     <!-- What a newer Java needs on its command line and 17 does not know. -->
     <test.jvm.args />
   </properties>
@@ -667,7 +670,7 @@
             <!-- Only those whose time ran out: see TestRerunPolicy in the testkit. -->
             <rerunFailingTestsCount>${test.secondRuns}</rerunFailingTestsCount>
             <reuseForks>true</reuseForks>
-            <argLine>-Xmx1g ${test.jvm.compiler} ${test.jvm.args}</argLine>
+            <argLine>-Xmx1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.args}</argLine>
             <excludedGroups>alone,${test.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <test.full>${test.full}</test.full>
