@@ -103,9 +103,7 @@ public abstract class StoreConnectionContract {
 
         Future<LockRecord> post = threads.submit(() -> store.post(NAME, List.of("claim"), Set.of()));
         Await.until("the post has arrived", () -> !observer.read(NAME).isEmpty());
-        proxy.freeze(); // or a late answer could slip through while the cut ends the silence
         proxy.cut();
-        proxy.thaw();
 
         assertThatThrownBy(() -> Await.get(post)).hasCauseInstanceOf(OutcomeUnknownException.class);
         assertThat(store.read(NAME).inbox()).hasSize(1);

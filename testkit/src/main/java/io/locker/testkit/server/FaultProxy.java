@@ -176,11 +176,16 @@ public final class FaultProxy implements AutoCloseable {
 
     /** Cuts all connections that there are; on new ones the server is heard. */
     public void cut() {
-        silent = false;
         // A client may connect again meanwhile, and the next cut has to find that connection.
         List<Socket> present = List.copyOf(sockets);
         sockets.removeAll(present);
-        present.forEach(FaultProxy::closeQuietly);
+        guard.lock(); // nothing passes meanwhile: no late answer slips through, and no new one is swallowed
+        try {
+            present.forEach(FaultProxy::closeQuietly);
+            silent = false;
+        } finally {
+            guard.unlock();
+        }
     }
 
     private static void closeQuietly(Socket socket) {
