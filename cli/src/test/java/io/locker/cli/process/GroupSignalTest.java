@@ -3,6 +3,7 @@ package io.locker.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.Signals;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
@@ -41,10 +42,10 @@ final class GroupSignalTest extends CommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "HUP", "INT", "USR1"})
     void itGetsASignalToAllOnce(String signal) {
-        Signal.assumeHeard(signal);
+        IgnoredSignals.assumeHeard(signal);
         TestProcess run = inOwnGroup("sh", "-c", COUNTS);
 
-        Signal.send(signal, -run.pid());
+        Signals.send(signal, -run.pid());
 
         run.awaitOut("got " + signal);
         Await.always(Duration.ofSeconds(1), "it is not told again", () -> times(run, "got " + signal) == 1);
@@ -53,7 +54,7 @@ final class GroupSignalTest extends CommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "HUP", "INT", "USR1"})
     void itGetsASignalToLockerAloneToo(String signal) {
-        Signal.assumeHeard(signal);
+        IgnoredSignals.assumeHeard(signal);
         TestProcess run = inOwnGroup("sh", "-c", COUNTS);
 
         run.signal(signal);
@@ -65,13 +66,13 @@ final class GroupSignalTest extends CommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "HUP"})
     void whatItLeavesBehindMayCleanUpToo(String signal) {
-        Signal.assumeHeard(signal);
+        IgnoredSignals.assumeHeard(signal);
         // The shell ends at once, and its child takes a second signal for "at once".
         String child =
                 "trap \"trap - TERM HUP; sleep 1; echo clean; exit\" TERM HUP; echo held; while :; do sleep 0.05; done";
         TestProcess run = inOwnGroup("sh", "-c", "sh -c '" + child + "'; true");
 
-        Signal.send(signal, -run.pid());
+        Signals.send(signal, -run.pid());
 
         run.awaitEnd();
         assertThat(run.out()).isEqualTo("held\nclean\n");

@@ -26,7 +26,7 @@ final class SignalTest extends CommandTest {
         @ParameterizedTest
         @ValueSource(strings = {"INT", "HUP", "USR1", "USR2"})
         void reachIt(String signal) {
-            Signal.assumeHeard(signal);
+            IgnoredSignals.assumeHeard(signal);
             TestProcess run = run("a", "--", "sh", "-c", TELLS).awaitOut("held");
             run.signal(signal);
             run.awaitOut("got " + signal);
@@ -54,7 +54,7 @@ final class SignalTest extends CommandTest {
         @ParameterizedTest
         @CsvSource({"TERM,143", "INT,130", "HUP,129", "USR1,138", "USR2,140"})
         void endAChildThatDoesNotCareAndTellIt(String signal, int code) {
-            Signal.assumeHeard(signal);
+            IgnoredSignals.assumeHeard(signal);
             TestProcess run = hold("a");
             run.signal(signal);
             assertThat(run.exitCode()).isEqualTo(code);
@@ -92,7 +92,7 @@ final class SignalTest extends CommandTest {
         @ParameterizedTest
         @CsvSource({"TERM,143", "INT,130", "HUP,129", "USR1,138", "USR2,140"})
         void endAtOnceAndLeaveTheQueue(String signal, int code) {
-            Signal.assumeHeard(signal);
+            IgnoredSignals.assumeHeard(signal);
             TestProcess holder = hold("a");
             TestProcess waiting = run("a", "--", "echo", "ran").awaitErr("1st in line");
             waiting.signal(signal);

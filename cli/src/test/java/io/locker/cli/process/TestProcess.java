@@ -3,6 +3,7 @@ package io.locker.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.Signals;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +118,7 @@ final class TestProcess {
 
     /** Sends it a signal. */
     void signal(String name) {
-        Signal.send(name, process.pid());
+        Signals.send(name, process.pid());
     }
 
     /** Ends it and all that came out of it, whatever state it is in. */

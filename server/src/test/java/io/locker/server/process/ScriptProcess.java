@@ -1,6 +1,7 @@
 package io.locker.server.process;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.Signals;
 import io.locker.testkit.server.Programs;
 import java.io.IOException;
 import java.io.InputStream;
@@ -92,19 +93,7 @@ public final class ScriptProcess implements AutoCloseable {
 
     /** Sends it a signal. */
     public void signal(String name) {
-        try {
-            int exit = new ProcessBuilder("/bin/kill", "-" + name, Long.toString(pid()))
-                    .start()
-                    .waitFor();
-            if (exit != 0) {
-                throw new IllegalStateException("The signal was not sent. name=" + name);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
+        Signals.send(name, pid());
     }
 
     @Override

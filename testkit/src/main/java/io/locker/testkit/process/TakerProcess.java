@@ -1,6 +1,7 @@
 package io.locker.testkit.process;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 
 /** A {@link LockTaker} that runs as a process of its own, to be spoken to, frozen and killed. */
 public final class TakerProcess implements AutoCloseable {
@@ -187,26 +187,12 @@ public final class TakerProcess implements AutoCloseable {
 
     /** Freezes the process: none of its threads runs. */
     public void freeze() {
-        signal("STOP");
+        Signals.send("STOP", process.pid());
     }
 
     /** Lets a frozen process go on. */
     public void thaw() {
-        signal("CONT");
-    }
-
-    private void signal(String signal) {
-        try {
-            Process kill = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + process.pid()).start();
-            if (!kill.waitFor(10, TimeUnit.SECONDS) || kill.exitValue() != 0) {
-                throw new AssertionError("The signal was not sent. signal=" + signal + " " + said());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("The test was interrupted.", e);
-        }
+        Signals.send("CONT", process.pid());
     }
 
     private void awaitEnd() {

@@ -1,6 +1,7 @@
 package io.locker.testkit.server;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.Signals;
 import io.locker.testkit.server.ServerLaunchConfig.ServerInstance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -188,9 +189,13 @@ public final class TestServer implements AutoCloseable {
             }
             String kill = "kill -" + name + " ";
             StringBuilder script = new StringBuilder(kill + process.pid() + " || exit; ");
-            process.descendants()
-                    .forEach(part -> script.append(kill).append(part.pid()).append("; "));
+            List<ProcessHandle> parts = process.descendants().toList();
+            parts.forEach(part -> script.append(kill).append(part.pid()).append("; "));
             run(here, List.of("sh", "-c", script + "true")); // a part may have ended meanwhile
+            if (name.equals("STOP")) {
+                Signals.awaitStopped(process.pid());
+                parts.forEach(part -> Signals.awaitStopped(part.pid()));
+            }
         } finally {
             lock.unlock();
         }

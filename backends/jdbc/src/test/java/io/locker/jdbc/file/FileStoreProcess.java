@@ -1,6 +1,7 @@
 package io.locker.jdbc.file;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -149,28 +150,12 @@ final class FileStoreProcess implements AutoCloseable {
 
     /** Stops the process without its noticing. */
     void freeze() {
-        signal("STOP");
+        Signals.send("STOP", process.pid());
     }
 
     /** Lets the process go on. */
     void thaw() {
-        signal("CONT");
-    }
-
-    private void signal(String name) {
-        try {
-            int status = new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid()))
-                    .start()
-                    .waitFor();
-            if (status != 0) {
-                throw new AssertionError("The signal was not sent. signal=" + name + " status=" + status);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("The test was interrupted while it sent a signal.", e);
-        }
+        Signals.send("CONT", process.pid());
     }
 
     @Override
