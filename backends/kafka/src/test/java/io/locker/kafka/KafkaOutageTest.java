@@ -67,7 +67,7 @@ final class KafkaOutageTest {
                     .hasMessageStartingWith("Kafka cannot be reached, or did not answer in time. servers=127.0.0.1:"
                             + port + " topic=locker timeout=2000ms");
 
-            Await.inTime(started, Duration.ofSeconds(4), "it is given up");
+            Await.inTime(started, Await.SOON, "it is given up before the minute that Kafka would wait");
         }
     }
 

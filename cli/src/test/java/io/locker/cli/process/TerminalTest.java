@@ -91,7 +91,7 @@ final class TerminalTest extends CommandTest {
 
         @Test
         void reachTheChildOnce() {
-            Signal.assumeHeard("INT");
+            IgnoredSignals.assumeHeard("INT");
             String script = "trap 'echo got INT' INT; echo held; read line; read line; echo end";
             TestProcess run = onTerminal(locker("run a -- bash -c \"" + script + "\""), Map.of());
             run.awaitOut("held");
@@ -108,7 +108,7 @@ final class TerminalTest extends CommandTest {
 
         @Test
         void reachesTheChildOnce() throws IOException {
-            Signal.assumeHeard("HUP");
+            IgnoredSignals.assumeHeard("HUP");
             Path told = Files.createFile(file("told"));
             String script = "trap 'echo HUP >>" + told + "' HUP; echo held; while :; do sleep 0.05; done";
             TestProcess run = onTerminal(locker("run a -- bash -c \"" + script + "\""), Map.of());

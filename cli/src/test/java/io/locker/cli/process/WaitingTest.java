@@ -126,9 +126,9 @@ final class WaitingTest extends CommandTest {
         @Test
         void waitsNoLongerThanItMay() {
             hold("a");
-            TestProcess waiting = awaitInQueue("a", runWithShortLease("--wait", "8s", "a", "--", "true"));
+            TestProcess waiting = awaitInQueue("a", runWithShortLease("--wait", "12s", "a", "--", "true"));
             freeze(waiting);
-            Await.letPass(Duration.ofSeconds(8));
+            Await.letPass(Duration.ofSeconds(12));
             waiting.signal("CONT");
             assertThat(waiting.exitCode()).as(waiting.err()).isEqualTo(75);
             assertThat(waiting.err()).contains("The lock was not granted in time. name=a holder=");

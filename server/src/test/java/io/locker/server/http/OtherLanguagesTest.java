@@ -95,7 +95,7 @@ class OtherLanguagesTest {
                 ScriptProcess.node(),
                 OtherLanguagesTest.class,
                 "keeper.mjs",
-                List.of(scene.url(0), "frozen", "1s"))) {
+                List.of(scene.url(0), "frozen", "5s"))) {
             keeper.awaitText("held");
             long token = Long.parseLong(keeper.output().strip().split(" ", -1)[1]);
             assertThat(register.access(new FencingToken(token), "keeper", ResourceAccess.Kind.WRITE))

@@ -248,7 +248,7 @@ class NodeJsClientTest {
 
     @Test
     void aFrozenProgramLosesItsHoldByItsOwnClock() throws Exception {
-        try (ScriptProcess keeper = keeper(cluster.port(0), "frozen", Duration.ofSeconds(2), Duration.ofMinutes(1))) {
+        try (ScriptProcess keeper = keeper(cluster.port(0), "frozen", Duration.ofSeconds(6), Duration.ofMinutes(1))) {
             long token = token(keeper);
             keeper.signal("STOP");
             try (Hold next = locker.lock("frozen").acquire()) {

@@ -56,7 +56,7 @@ final class RollingRestartTest {
                 nodes.node(node).restart();
                 Await.until("a node serves", () -> nodes.serving().isPresent());
             }
-            assertThat(hold.isValid()).isTrue();
+            Await.staysValid(Duration.ZERO, hold);
             assertThat(hold.release()).isEqualTo(Release.RELEASED);
             turns.stopAndCheck();
             reporter.publishEntry("node stopped to the fifth hold after it", took + " " + turns);

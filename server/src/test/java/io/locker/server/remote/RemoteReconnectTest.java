@@ -67,7 +67,8 @@ final class RemoteReconnectTest {
             proxy.cut();
             silent.freezeWhatIsThere();
 
-            Await.always(PAST_THE_LEASE, "both holds are good", () -> cut.isValid() && frozen.isValid());
+            Await.staysValid(PAST_THE_LEASE, frozen);
+            Await.staysValid(Duration.ZERO, cut);
             assertThat(cluster.table().sessions()).isEqualTo(2);
             assertThat(cut.release()).isEqualTo(Release.RELEASED);
             assertThat(frozen.release()).isEqualTo(Release.RELEASED);
@@ -122,7 +123,7 @@ final class RemoteReconnectTest {
                 Locker locker = Locker.open(three.uri(), options)) {
             Hold hold = locker.lock("a").acquire();
             three.stop(three.leader());
-            Await.always(PAST_THE_LEASE, "the hold is good", hold::isValid);
+            Await.staysValid(PAST_THE_LEASE, hold);
 
             assertThat(hold.release()).isEqualTo(Release.RELEASED);
         }

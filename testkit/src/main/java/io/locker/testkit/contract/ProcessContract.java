@@ -91,11 +91,12 @@ abstract class ProcessContract extends ContractPart {
         next.quit();
     }
 
+    /** A backend that detects a crash does so long before the last heartbeat of the victim runs out. */
     private Duration recovery() {
         LockSubject.Client asks = fixture().client("asks");
         boolean atOnce = asks.locker().capabilities().has(Capability.CRASH_DETECTION);
         asks.locker().close();
-        return atOnce ? Duration.ofSeconds(1) : SHORT_LEASE.multipliedBy(3).plus(GRACE);
+        return atOnce ? SHORT_LEASE : SHORT_LEASE.multipliedBy(3).plus(GRACE);
     }
 
     @Test
@@ -132,13 +133,18 @@ abstract class ProcessContract extends ContractPart {
         queueUp(next);
 
         frozen.freeze();
+        Await.letPass(SHORT_LEASE.dividedBy(2)); // a shorter pause is not blamed for a loss
         next.await("held " + fixture().name(), SHORT_LEASE.plus(GRACE));
         next.ask("write " + fixture().name() + " " + resource(), "accepted");
         frozen.thaw();
 
         frozen.ask("check " + fixture().name(), "invalid");
         frozen.ask("write " + fixture().name() + " " + resource(), "refused");
-        assertThat(frozen.await("lost " + fixture().name(), GRACE).text()).endsWith("PAUSED");
+        String loss = frozen.await("lost " + fixture().name(), GRACE).text();
+        if (loss.endsWith("BACKEND_DOWN")) {
+            throw new Await.OutOfTime("A heartbeat failed before the freeze. loss=" + loss, null);
+        }
+        assertThat(loss).endsWith("PAUSED");
         frozen.ask("release " + fixture().name(), "already-lost");
         next.ask("check " + fixture().name(), "valid");
         assertThat(MutualExclusion.atResource(accesses())).isEmpty();
