@@ -3,7 +3,7 @@ package io.locker.benchmarks;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.Trial;
-import io.locker.testkit.QueueTraffic;
+import io.locker.testkit.QueueTrafficBytes;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.RedisLaunchConfig;
@@ -32,7 +32,7 @@ final class QueueTrafficTrial implements Trial {
                     FaultProxy proxy = new FaultProxy(server.port())) {
                 String address = server.url().replace(":" + server.port(), ":" + proxy.port());
                 for (int waiters : List.of(FEW, many)) {
-                    QueueTraffic bytes = QueueTraffic.measure(proxy, address, waiters);
+                    QueueTrafficBytes bytes = QueueTrafficBytes.measure(proxy, address, waiters);
                     List<String> row = Stream.<Object>of(
                                     kind.name(),
                                     waiters,

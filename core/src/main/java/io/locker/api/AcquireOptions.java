@@ -24,27 +24,27 @@ import org.jspecify.annotations.Nullable;
 public final class AcquireOptions {
     private static final Duration LONGEST = Duration.ofDays(3650);
     private static final AcquireOptions DEFAULTS =
-            new AcquireOptions(null, null, null, Duration.ZERO, new Manner(true, Waiting.queue(), "", "", ""));
+            new AcquireOptions(null, null, null, Duration.ZERO, new ClaimSettings(true, Waiting.queue(), "", "", ""));
 
     private final @Nullable Duration within;
     private final @Nullable Duration lease;
     private final @Nullable Duration maxHold;
     private final Duration holdAtLeast;
-    private final Manner manner;
+    private final ClaimSettings settings;
 
-    private record Manner(boolean renewal, Waiting waiting, String purpose, String actor, String nameTemplate) {}
+    private record ClaimSettings(boolean renewal, Waiting waiting, String purpose, String actor, String nameTemplate) {}
 
     private AcquireOptions(
             @Nullable Duration within,
             @Nullable Duration lease,
             @Nullable Duration maxHold,
             Duration holdAtLeast,
-            Manner manner) {
+            ClaimSettings settings) {
         this.within = within;
         this.lease = lease;
         this.maxHold = maxHold;
         this.holdAtLeast = holdAtLeast;
-        this.manner = manner;
+        this.settings = settings;
     }
 
     /**
@@ -75,7 +75,7 @@ public final class AcquireOptions {
      * @throws IllegalArgumentException if it is negative or longer than ten years
      */
     public AcquireOptions waitAtMost(Duration longest) {
-        return new AcquireOptions(check("longest", longest, 0), lease, maxHold, holdAtLeast, manner);
+        return new AcquireOptions(check("longest", longest, 0), lease, maxHold, holdAtLeast, settings);
     }
 
     /**
@@ -87,7 +87,7 @@ public final class AcquireOptions {
      * @throws IllegalArgumentException if it is shorter than 100 ms or longer than ten years
      */
     public AcquireOptions lease(Duration lease) {
-        return new AcquireOptions(within, check("lease", lease, 100), maxHold, holdAtLeast, manner);
+        return new AcquireOptions(within, check("lease", lease, 100), maxHold, holdAtLeast, settings);
     }
 
     /**
@@ -98,7 +98,7 @@ public final class AcquireOptions {
      * @throws IllegalArgumentException if it is shorter than 1 ms or longer than ten years
      */
     public AcquireOptions maxHold(Duration maxHold) {
-        return new AcquireOptions(within, lease, check("maxHold", maxHold, 1), holdAtLeast, manner);
+        return new AcquireOptions(within, lease, check("maxHold", maxHold, 1), holdAtLeast, settings);
     }
 
     /**
@@ -112,7 +112,7 @@ public final class AcquireOptions {
      * @throws IllegalArgumentException if it is negative or longer than ten years
      */
     public AcquireOptions holdAtLeast(Duration least) {
-        return new AcquireOptions(within, lease, maxHold, check("least", least, 0), manner);
+        return new AcquireOptions(within, lease, maxHold, check("least", least, 0), settings);
     }
 
     /**
@@ -121,7 +121,8 @@ public final class AcquireOptions {
      * @return a changed copy
      */
     public AcquireOptions withoutRenewal() {
-        return with(new Manner(false, manner.waiting, manner.purpose, manner.actor, manner.nameTemplate));
+        return with(
+                new ClaimSettings(false, settings.waiting, settings.purpose, settings.actor, settings.nameTemplate));
     }
 
     /**
@@ -132,7 +133,8 @@ public final class AcquireOptions {
      */
     public AcquireOptions waiting(Waiting waiting) {
         Objects.requireNonNull(waiting, "waiting");
-        return with(new Manner(manner.renewal, waiting, manner.purpose, manner.actor, manner.nameTemplate));
+        return with(
+                new ClaimSettings(settings.renewal, waiting, settings.purpose, settings.actor, settings.nameTemplate));
     }
 
     /**
@@ -143,8 +145,8 @@ public final class AcquireOptions {
      * @throws IllegalArgumentException if it is longer or has such characters
      */
     public AcquireOptions purpose(String purpose) {
-        return with(new Manner(
-                manner.renewal, manner.waiting, line("purpose", purpose), manner.actor, manner.nameTemplate));
+        return with(new ClaimSettings(
+                settings.renewal, settings.waiting, line("purpose", purpose), settings.actor, settings.nameTemplate));
     }
 
     /**
@@ -161,8 +163,8 @@ public final class AcquireOptions {
      * @throws IllegalArgumentException if it is longer or has such characters
      */
     public AcquireOptions actor(String actor) {
-        return with(
-                new Manner(manner.renewal, manner.waiting, manner.purpose, line("actor", actor), manner.nameTemplate));
+        return with(new ClaimSettings(
+                settings.renewal, settings.waiting, settings.purpose, line("actor", actor), settings.nameTemplate));
     }
 
     /**
@@ -174,8 +176,12 @@ public final class AcquireOptions {
      * @throws IllegalArgumentException if it is longer or has such characters
      */
     public AcquireOptions nameTemplate(String nameTemplate) {
-        return with(new Manner(
-                manner.renewal, manner.waiting, manner.purpose, manner.actor, line("nameTemplate", nameTemplate)));
+        return with(new ClaimSettings(
+                settings.renewal,
+                settings.waiting,
+                settings.purpose,
+                settings.actor,
+                line("nameTemplate", nameTemplate)));
     }
 
     private static String line(String what, String text) {
@@ -189,7 +195,7 @@ public final class AcquireOptions {
         return text;
     }
 
-    private AcquireOptions with(Manner changed) {
+    private AcquireOptions with(ClaimSettings changed) {
         return new AcquireOptions(within, lease, maxHold, holdAtLeast, changed);
     }
 
@@ -245,7 +251,7 @@ public final class AcquireOptions {
      * @return true unless switched off
      */
     public boolean renewal() {
-        return manner.renewal;
+        return settings.renewal;
     }
 
     /**
@@ -254,7 +260,7 @@ public final class AcquireOptions {
      * @return in the queue unless set otherwise
      */
     public Waiting waiting() {
-        return manner.waiting;
+        return settings.waiting;
     }
 
     /**
@@ -263,7 +269,7 @@ public final class AcquireOptions {
      * @return the purpose; empty if never set
      */
     public String purpose() {
-        return manner.purpose;
+        return settings.purpose;
     }
 
     /**
@@ -272,7 +278,7 @@ public final class AcquireOptions {
      * @return the actor; empty if never set
      */
     public String actor() {
-        return manner.actor;
+        return settings.actor;
     }
 
     /**
@@ -281,6 +287,6 @@ public final class AcquireOptions {
      * @return the template; empty if never set
      */
     public String nameTemplate() {
-        return manner.nameTemplate;
+        return settings.nameTemplate;
     }
 }

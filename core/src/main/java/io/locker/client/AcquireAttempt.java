@@ -35,7 +35,7 @@ final class AcquireAttempt {
     private static final long FIRST_BACKOFF = 10_000_000L;
 
     private final LockClient client;
-    private final AcquireTarget what;
+    private final AcquireParameters what;
     private final boolean recalls;
     private final long giveUpAt;
     private final boolean observed;
@@ -54,14 +54,14 @@ final class AcquireAttempt {
     private final AtomicReference<LocalDeadlockDetector.@Nullable Wait> wait = new AtomicReference<>();
 
     /** An attempt of the program. */
-    AcquireAttempt(LockClient client, AcquireTarget what) {
+    AcquireAttempt(LockClient client, AcquireParameters what) {
         this(client, what, what.mayRecall(), client.reporter().accepts());
         if (observed) {
             client.reporter().follow(this, what);
         }
     }
 
-    private AcquireAttempt(LockClient client, AcquireTarget what, boolean recalls, boolean observed) {
+    private AcquireAttempt(LockClient client, AcquireParameters what, boolean recalls, boolean observed) {
         this.client = client;
         this.what = what;
         this.recalls = recalls;
@@ -72,12 +72,12 @@ final class AcquireAttempt {
     }
 
     /** An attempt that the client makes for itself. */
-    static AcquireAttempt unobserved(LockClient client, AcquireTarget what) {
+    static AcquireAttempt unobserved(LockClient client, AcquireParameters what) {
         return new AcquireAttempt(client, what, false, false);
     }
 
     /** An attempt that acts for this one, and ends with it. */
-    AcquireAttempt delegate(AcquireTarget again) {
+    AcquireAttempt delegate(AcquireParameters again) {
         AcquireAttempt other = new AcquireAttempt(client, again, false, observed);
         other.keeper = keeper;
         delegate = other;
@@ -138,11 +138,11 @@ final class AcquireAttempt {
     private boolean polls() {
         boolean queues =
                 what.options().waiting().isQueue() && client.capabilities().has(Capability.FIFO);
-        return what.waits() && !queues && what.manner() != LockOperation.WaitMode.TICKET;
+        return what.waits() && !queues && what.waitMode() != LockOperation.WaitMode.TICKET;
     }
 
-    private LockOperation.WaitMode mannerOfClaim() {
-        return what.waits() && !polls() ? what.manner() : LockOperation.WaitMode.TRY;
+    private LockOperation.WaitMode waitModeOfClaim() {
+        return what.waits() && !polls() ? what.waitMode() : LockOperation.WaitMode.TRY;
     }
 
     /** The interval that the options name; without one, twice as long each time up to that of the backend. */
@@ -163,7 +163,7 @@ final class AcquireAttempt {
         if (!what.demand().isExclusive()) {
             client.requireShared("A lock cannot be shared or have permits", what.name());
         }
-        if (what.manner() == LockOperation.WaitMode.TICKET) {
+        if (what.waitMode() == LockOperation.WaitMode.TICKET) {
             client.requireQueue("No ticket can be drawn", what.name());
         }
         BackendAdapter adapter = client.adapterOf(what.name());
@@ -174,7 +174,7 @@ final class AcquireAttempt {
         Claim claim = new Claim(id, what.demand(), keeper == null ? origin : origin.kept(id), "", what.together());
         boolean looksOnce = lastTry || expired;
         LockOperation operation =
-                new LockOperation.Acquire(claim, looksOnce ? LockOperation.WaitMode.TRY : mannerOfClaim());
+                new LockOperation.Acquire(claim, looksOnce ? LockOperation.WaitMode.TRY : waitModeOfClaim());
         ClaimUpdateTracker sent = adapter.want(what.name(), session, operation, this::onUpdate);
         handle = sent;
         if (cancelled || (expired && !looksOnce)) {
@@ -182,7 +182,7 @@ final class AcquireAttempt {
         }
         sent.driver()
                 .drive(() ->
-                        done.isDone() || (what.manner() == LockOperation.WaitMode.TICKET && ticketNumber.isDone()));
+                        done.isDone() || (what.waitMode() == LockOperation.WaitMode.TICKET && ticketNumber.isDone()));
     }
 
     /** Who waits, for those who look for circles of waiting. */
@@ -193,33 +193,33 @@ final class AcquireAttempt {
     }
 
     /** Under the guard of the lock client: only notes what has happened. */
-    private void onUpdate(ClaimUpdateTracker from, ClaimUpdate updates) {
-        reaching.onUpdate(updates);
-        if (updates instanceof ClaimUpdate.Queued queued) {
+    private void onUpdate(ClaimUpdateTracker from, ClaimUpdate update) {
+        reaching.onUpdate(update);
+        if (update instanceof ClaimUpdate.Queued queued) {
             queued(queued);
-        } else if (updates instanceof ClaimUpdate.Granted granted) {
+        } else if (update instanceof ClaimUpdate.Granted granted) {
             granted(from, granted);
-        } else if (updates instanceof ClaimUpdate.Busy busy && !cancelled && (!expired || what.waitsBriefly())) {
+        } else if (update instanceof ClaimUpdate.Busy busy && !cancelled && (!expired || what.waitsBriefly())) {
             if (busy.mayBeKept() && recalls) {
                 client.threads().recall(new KeptLockRecall(client, what, this)::run);
             } else {
                 busy();
             }
-        } else if (updates instanceof ClaimUpdate.Refused refused) {
+        } else if (update instanceof ClaimUpdate.Refused refused) {
             fail(LockFailureTranslator.refused(what.name(), refused.refusal()));
-        } else if (updates instanceof ClaimUpdate.Failed failed) {
+        } else if (update instanceof ClaimUpdate.Failed failed) {
             fail(failed.why());
         } else if (cancelled) {
             done.completeExceptionally(new CancellationException(
                     "The claim was withdrawn. name=" + what.name().value()));
-        } else if (updates instanceof ClaimUpdate.Withdrawn && !expired) {
+        } else if (update instanceof ClaimUpdate.Withdrawn && !expired) {
             endWithClient();
-        } else if (updates instanceof ClaimUpdate.Withdrawn && backendSilent) {
+        } else if (update instanceof ClaimUpdate.Withdrawn && backendSilent) {
             fail(new BackendUnavailableException(
                     "The backend could not be asked in time. name="
                             + what.name().value(),
                     null));
-        } else if (updates instanceof ClaimUpdate.Withdrawn && gaveUpBeforeItLooked()) {
+        } else if (update instanceof ClaimUpdate.Withdrawn && gaveUpBeforeItLooked()) {
             lastTry = true;
             client.threads().requestOrRun(this::tryAgain);
         } else {
@@ -237,13 +237,13 @@ final class AcquireAttempt {
     }
 
     /**
-     * A waiter finds out that the holder is dead when it looks again. Who has less patience than that tries once more
+     * A waiter finds out that the holder is dead when it looks again. A caller with a shorter wait tries once more
      * before it leaves, because trying looks too; else many short waits would never get past a dead holder. A try also
      * waits for the recall of a kept lock.
      */
     private boolean gaveUpBeforeItLooked() {
-        long patience = what.options().waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);
-        return !lastTry && (patience <= client.adapterOf(what.name()).lookAgain() || what.waitsBriefly());
+        long maxWait = what.options().waitAtMost().map(Duration::toNanos).orElse(Long.MAX_VALUE);
+        return !lastTry && (maxWait <= client.adapterOf(what.name()).lookAgain() || what.waitsBriefly());
     }
 
     /** A place that is had too late is given back, and its number is told to nobody. */
@@ -264,7 +264,7 @@ final class AcquireAttempt {
             own.recordHoldEnd();
         }
         ClientHold hold = new ClientHold(client, own, granted.grant(), terms);
-        if (granted.number() != 0 || what.manner() != LockOperation.WaitMode.TICKET) {
+        if (granted.number() != 0 || what.waitMode() != LockOperation.WaitMode.TICKET) {
             ticketNumber.complete(granted.number());
         }
         if (client.isClosed()) {
@@ -340,7 +340,7 @@ final class AcquireAttempt {
     private boolean mayRetryBackend() {
         return what.waits()
                 && what.options().waitAtMost().isPresent()
-                && !(what.manner() == LockOperation.WaitMode.TICKET && ticketNumber.isDone())
+                && !(what.waitMode() == LockOperation.WaitMode.TICKET && ticketNumber.isDone())
                 && !(expired || cancelled || client.isClosed());
     }
 

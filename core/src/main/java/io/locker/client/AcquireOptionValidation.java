@@ -27,11 +27,11 @@ public final class AcquireOptionValidation {
      * Checks the options of a claim.
      *
      * @param options what the program says
-     * @param manner how the claim waits
+     * @param waitMode how the claim waits
      * @return the same options
      * @throws IllegalArgumentException if they contradict each other, or say to wait in another way
      */
-    public static AcquireOptions check(AcquireOptions options, LockOperation.WaitMode manner) {
+    public static AcquireOptions check(AcquireOptions options, LockOperation.WaitMode waitMode) {
         Objects.requireNonNull(options, "options");
         options.maxHold()
                 .filter(most -> most.compareTo(options.holdAtLeast()) < 0)
@@ -39,15 +39,15 @@ public final class AcquireOptionValidation {
                         "A hold ends before the least time is over for which its lock is to stay taken.",
                         " maxHold=" + DurationText.of(most) + " holdAtLeast="
                                 + DurationText.of(options.holdAtLeast())));
-        if (manner == LockOperation.WaitMode.TRY) {
+        if (waitMode == LockOperation.WaitMode.TRY) {
             options.waitAtMost()
                     .filter(longest -> !longest.isZero())
                     .ifPresent(longest ->
                             refuse("A try does not wait; acquire waits.", " waitAtMost=" + DurationText.of(longest)));
         }
-        if (manner != LockOperation.WaitMode.QUEUE && !options.waiting().isQueue()) {
+        if (waitMode != LockOperation.WaitMode.QUEUE && !options.waiting().isQueue()) {
             refuse(
-                    manner == LockOperation.WaitMode.TRY
+                    waitMode == LockOperation.WaitMode.TRY
                             ? "A try looks once; acquire looks again."
                             : "A ticket is a place in the queue, and who polls has none.",
                     " interval=" + DurationText.of(options.waiting().interval()));

@@ -19,8 +19,8 @@ final class AcquireRetryState {
     private volatile @Nullable RuntimeException last;
 
     /** The backend has answered, or has not. */
-    void onUpdate(ClaimUpdate updates) {
-        if (!(updates instanceof ClaimUpdate.Failed)) {
+    void onUpdate(ClaimUpdate update) {
+        if (!(update instanceof ClaimUpdate.Failed)) {
             failures = 0;
             last = null;
         }

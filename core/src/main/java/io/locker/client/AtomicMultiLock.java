@@ -44,14 +44,14 @@ final class AtomicMultiLock implements MultiLock {
         return names;
     }
 
-    private AcquireAttempt acquiring(AcquireOptions options, LockOperation.WaitMode manner) {
+    private AcquireAttempt acquiring(AcquireOptions options, LockOperation.WaitMode waitMode) {
         return new AcquireAttempt(
                 client,
-                new AcquireTarget(
+                new AcquireParameters(
                         names.get(0),
                         Demand.of(LockMode.EXCLUSIVE),
-                        AcquireOptionValidation.check(options, manner),
-                        manner,
+                        AcquireOptionValidation.check(options, waitMode),
+                        waitMode,
                         names.subList(1, names.size())));
     }
 
@@ -230,13 +230,13 @@ final class AtomicMultiLock implements MultiLock {
         @Override
         public Release release() {
             give();
-            return left.get() == 0 ? whole.release() : letGo();
+            return left.get() == 0 ? whole.release() : releasePart();
         }
 
         @Override
         public CompletableFuture<Release> releaseAsync() {
             give();
-            return left.get() == 0 ? whole.releaseAsync() : whole.later(this::letGo);
+            return left.get() == 0 ? whole.releaseAsync() : whole.later(this::releasePart);
         }
 
         /** From now on its holder does not rely on it, whether others can have it yet or not. */
@@ -247,7 +247,7 @@ final class AtomicMultiLock implements MultiLock {
         }
 
         /** Tells the backend; again if it did not get through before. */
-        private Release letGo() {
+        private Release releasePart() {
             if (isFree) {
                 return Release.RELEASED;
             }

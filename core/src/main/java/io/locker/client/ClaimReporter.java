@@ -45,7 +45,7 @@ final class ClaimReporter {
         return true;
     }
 
-    private List<ClaimObserver> announce(AcquireTarget target) {
+    private List<ClaimObserver> announce(AcquireParameters target) {
         List<ClaimObserver> audience = new ArrayList<>();
         for (LockObserver observer : observers) {
             shielded(() -> audience.add(observer.claimed(
@@ -55,12 +55,12 @@ final class ClaimReporter {
     }
 
     /** Follows a hold that has just borrowed a kept grant. */
-    void followKept(AcquireTarget target, ClientHold grant, long askedAt) {
+    void followKept(AcquireParameters target, ClientHold grant, long askedAt) {
         followHold(announce(target), grant, since(askedAt), true);
     }
 
     /** Follows an attempt that has not started. */
-    void follow(AcquireAttempt attempt, AcquireTarget target) {
+    void follow(AcquireAttempt attempt, AcquireParameters target) {
         List<ClaimObserver> audience = announce(target);
         long askedAt = client.time().nanos();
         attempt.whenDone(Runnable::run, (hold, failure) -> {
@@ -85,7 +85,7 @@ final class ClaimReporter {
         });
     }
 
-    private static ClaimObserver.Outcome outcome(AcquireTarget target, @Nullable Throwable failure) {
+    private static ClaimObserver.Outcome outcome(AcquireParameters target, @Nullable Throwable failure) {
         if (failure == null) {
             return target.waits() ? ClaimObserver.Outcome.TIMEOUT : ClaimObserver.Outcome.BUSY;
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class ClaimUpdateTracker {
     private final ClaimId id;
     private final LockName name;
-    private final BackendAdapter.ClaimDriver driver;
+    private final ClaimDriver driver;
     private final SessionDriver session;
     private final BiConsumer<ClaimUpdateTracker, ClaimUpdate> listener;
     private final CompletableFuture<ClaimUpdate> end = new CompletableFuture<>();
@@ -38,7 +38,7 @@ final class ClaimUpdateTracker {
     ClaimUpdateTracker(
             ClaimId id,
             LockName name,
-            BackendAdapter.ClaimDriver claimDriver,
+            ClaimDriver claimDriver,
             SessionDriver session,
             BiConsumer<ClaimUpdateTracker, ClaimUpdate> turn) {
         this.id = id;
@@ -56,7 +56,7 @@ final class ClaimUpdateTracker {
         return name;
     }
 
-    BackendAdapter.ClaimDriver driver() {
+    ClaimDriver driver() {
         return driver;
     }
 
@@ -163,74 +163,74 @@ final class ClaimUpdateTracker {
     }
 
     /** The hold is lost, as its session knows: what was to become of it will not. */
-    void lost(ClaimUpdate.Lost updates) {
-        complete(conversion, updates);
-        complete(attachment, updates);
+    void lost(ClaimUpdate.Lost update) {
+        complete(conversion, update);
+        complete(attachment, update);
     }
 
-    private static void complete(@Nullable CompletableFuture<ClaimUpdate> pending, ClaimUpdate updates) {
+    private static void complete(@Nullable CompletableFuture<ClaimUpdate> pending, ClaimUpdate update) {
         if (pending != null) {
-            pending.complete(updates);
+            pending.complete(update);
         }
     }
 
     /** Takes updates; true if there will be no more. */
-    boolean take(ClaimUpdate updates) {
-        if (updates instanceof ClaimUpdate.Queued queued) {
+    boolean take(ClaimUpdate update) {
+        if (update instanceof ClaimUpdate.Queued queued) {
             queuePosition = queued;
-            answer(updates, false);
+            answer(update, false);
             return false;
         }
         ClientHold held = hold;
-        if (updates instanceof ClaimUpdate.Contended) {
+        if (update instanceof ClaimUpdate.Contended) {
             if (held != null) {
                 held.contended();
             }
             return false;
         }
-        if (updates instanceof ClaimUpdate.Granted) {
+        if (update instanceof ClaimUpdate.Granted) {
             granted = true;
-            answer(updates, true);
+            answer(update, true);
             return false;
         }
-        if (updates instanceof ClaimUpdate.Done && !answered) {
-            answer(updates, true);
+        if (update instanceof ClaimUpdate.Done && !answered) {
+            answer(update, true);
             return true;
         }
-        if (answered && endsChange(updates)) {
-            complete(changed(updates), updates);
+        if (answered && endsChange(update)) {
+            complete(changed(update), update);
             return false;
         }
-        if (updates instanceof ClaimUpdate.Lost lost && held != null) {
+        if (update instanceof ClaimUpdate.Lost lost && held != null) {
             held.takenAway(lost.reason(), lost.detail());
         }
-        complete(conversion, updates);
-        complete(attachment, updates);
-        answer(updates, true);
-        end.complete(updates);
+        complete(conversion, update);
+        complete(attachment, update);
+        answer(update, true);
+        end.complete(update);
         return true;
     }
 
-    private static boolean endsChange(ClaimUpdate updates) {
-        return updates instanceof ClaimUpdate.Converted
-                || updates instanceof ClaimUpdate.Done
-                || updates instanceof ClaimUpdate.Busy
-                || updates instanceof ClaimUpdate.Refused
-                || updates instanceof ClaimUpdate.Failed;
+    private static boolean endsChange(ClaimUpdate update) {
+        return update instanceof ClaimUpdate.Converted
+                || update instanceof ClaimUpdate.Done
+                || update instanceof ClaimUpdate.Busy
+                || update instanceof ClaimUpdate.Refused
+                || update instanceof ClaimUpdate.Failed;
     }
 
     /** What the updates are about; a value is attached at once, so that a failure is rather its own. */
-    private @Nullable CompletableFuture<ClaimUpdate> changed(ClaimUpdate updates) {
+    private @Nullable CompletableFuture<ClaimUpdate> changed(ClaimUpdate update) {
         CompletableFuture<ClaimUpdate> attaching = attachment;
-        boolean converts = updates instanceof ClaimUpdate.Converted || updates instanceof ClaimUpdate.Busy;
+        boolean converts = update instanceof ClaimUpdate.Converted || update instanceof ClaimUpdate.Busy;
         boolean attaches = attaching != null && !attaching.isDone();
-        return converts || (!attaches && !(updates instanceof ClaimUpdate.Done)) ? conversion : attaching;
+        return converts || (!attaches && !(update instanceof ClaimUpdate.Done)) ? conversion : attaching;
     }
 
-    private void answer(ClaimUpdate updates, boolean last) {
+    private void answer(ClaimUpdate update, boolean last) {
         if (!answered) {
             answered = last;
-            listener.accept(this, updates);
+            listener.accept(this, update);
         }
     }
 }

@@ -46,7 +46,7 @@ final class ClientHold {
     private final ClaimUpdateTracker handle;
     private final Grant grant;
     private final HoldNotifications signals;
-    private final LeakDetectingHold.HoldLogger log;
+    private final HoldLogger log;
     private final LockModeConversion conversion;
     private final ReentrantLock changing = new ReentrantLock();
     private final ReentrantLock extending = new ReentrantLock();
@@ -64,7 +64,7 @@ final class ClientHold {
         this.terms = terms;
         token = new FencingToken(grant.token());
         signals = new HoldNotifications(client.threads().callbacks(), client.time(), this::deadline);
-        log = new LeakDetectingHold.HoldLogger(this, client.threads());
+        log = new HoldLogger(this, client.threads());
         conversion = new LockModeConversion(client, this, handle);
         client.actorWaits().held(handle.actor(), this); // before anything can end it
         end = terms.hasEnd() ? client.time().at(terms.endsAt(), this::timeIsUp) : null;
@@ -136,7 +136,7 @@ final class ClientHold {
         return name().equals(one) || grant.claim().together().contains(one);
     }
 
-    LeakDetectingHold.HoldLogger log() {
+    HoldLogger log() {
         return log;
     }
 
@@ -336,20 +336,20 @@ final class ClientHold {
 
     /** Sends an operation that is answered soon, and waits for the answer. */
     ClaimUpdate answerTo(LockOperation operation) {
-        ClaimUpdate updates = answerInTurn(operation);
-        if (updates == null) {
+        ClaimUpdate update = answerInTurn(operation);
+        if (update == null) {
             throw new OutcomeUnknownException("The backend did not answer in time. " + fields(), null);
         }
-        if (updates instanceof ClaimUpdate.Failed failed) {
+        if (update instanceof ClaimUpdate.Failed failed) {
             throw LockFailureTranslator.about(fields(), failed.why());
         }
-        if (updates instanceof ClaimUpdate.Refused refused) {
+        if (update instanceof ClaimUpdate.Refused refused) {
             throw LockFailureTranslator.refused(name(), refused.refusal());
         }
-        if (updates instanceof ClaimUpdate.Lost || updates instanceof ClaimUpdate.Released) {
+        if (update instanceof ClaimUpdate.Lost || update instanceof ClaimUpdate.Released) {
             throw ended("The store no longer knows the grant.");
         }
-        return updates;
+        return update;
     }
 
     /** One change after the other: answers do not say which of several they are about. */
@@ -373,8 +373,8 @@ final class ClientHold {
     }
 
     /** The hold that this one has become. */
-    ClientHold converted(ClaimUpdate updates) {
-        if (updates instanceof ClaimUpdate.Converted converted && state.compareAndSet(State.HELD, State.RELEASED)) {
+    ClientHold converted(ClaimUpdate update) {
+        if (update instanceof ClaimUpdate.Converted converted && state.compareAndSet(State.HELD, State.RELEASED)) {
             over();
             signals.end();
             Grant next = converted.grant().withTokenAtLeast(token.value());
@@ -385,10 +385,10 @@ final class ClientHold {
             }
             return changed;
         }
-        if (updates instanceof ClaimUpdate.Refused refused) {
+        if (update instanceof ClaimUpdate.Refused refused) {
             throw LockFailureTranslator.refused(name(), refused.refusal());
         }
-        if (updates instanceof ClaimUpdate.Failed failed) {
+        if (update instanceof ClaimUpdate.Failed failed) {
             throw LockFailureTranslator.about(fields(), failed.why());
         }
         throw ended("The store no longer knows the grant.");
@@ -423,18 +423,18 @@ final class ClientHold {
     }
 
     /** What the store has found, if it answered in time. */
-    private Release released(@Nullable ClaimUpdate updates) {
-        if (updates == null) {
+    private Release released(@Nullable ClaimUpdate update) {
+        if (update == null) {
             handle.holdEnded(this, null);
             throw new OutcomeUnknownException(
                     "The backend did not answer the release in time; it is tried again in the background. " + fields(),
                     null);
         }
-        if (updates instanceof ClaimUpdate.Released released && released.found()) {
+        if (update instanceof ClaimUpdate.Released released && released.found()) {
             handle.holdEnded(this, null);
             return Release.RELEASED;
         }
-        foundLost(updates);
+        foundLost(update);
         return Release.ALREADY_LOST;
     }
 
@@ -457,9 +457,9 @@ final class ClientHold {
     }
 
     /** The release came too late: the hold counts as lost, and that is told. */
-    private void foundLost(ClaimUpdate updates) {
+    private void foundLost(ClaimUpdate update) {
         Loss.Reason reason = handle.session().isOver() ? Loss.Reason.EXPIRED : Loss.Reason.BROKEN;
-        Loss told = updates instanceof ClaimUpdate.Lost lost
+        Loss told = update instanceof ClaimUpdate.Lost lost
                 ? new Loss(lost.reason(), name(), token, lost.detail())
                 : new Loss(reason, name(), token, "The store no longer knows the grant.");
         if (state.compareAndSet(State.RELEASED, State.LOST)) {

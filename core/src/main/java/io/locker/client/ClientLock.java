@@ -51,12 +51,12 @@ final class ClientLock implements DistributedLock {
         return new ClientLock(client, name, LockMode.UPDATE);
     }
 
-    private AcquireAttempt acquiring(AcquireOptions options, LockOperation.WaitMode manner) {
-        return new AcquireAttempt(client, target(options, manner));
+    private AcquireAttempt acquiring(AcquireOptions options, LockOperation.WaitMode waitMode) {
+        return new AcquireAttempt(client, target(options, waitMode));
     }
 
-    private AcquireTarget target(AcquireOptions options, LockOperation.WaitMode manner) {
-        return new AcquireTarget(name, Demand.of(mode), AcquireOptionValidation.check(options, manner), manner);
+    private AcquireParameters target(AcquireOptions options, LockOperation.WaitMode waitMode) {
+        return new AcquireParameters(name, Demand.of(mode), AcquireOptionValidation.check(options, waitMode), waitMode);
     }
 
     @Override
@@ -77,7 +77,7 @@ final class ClientLock implements DistributedLock {
 
     @Override
     public Optional<Hold> tryAcquire(AcquireOptions options) {
-        AcquireTarget target = target(options, LockOperation.WaitMode.TRY);
+        AcquireParameters target = target(options, LockOperation.WaitMode.TRY);
         return Optional.ofNullable(
                 client.keptLocks().acquire(target, attempt -> attempt.join().orElse(null)));
     }

@@ -33,9 +33,10 @@ final class ClientSemaphore implements DistributedSemaphore {
         return limit;
     }
 
-    private AcquireAttempt acquiring(int permits, AcquireOptions options, LockOperation.WaitMode manner) {
-        AcquireOptions checked = AcquireOptionValidation.check(options, manner);
-        return new AcquireAttempt(client, new AcquireTarget(name, Demand.permits(permits, limit), checked, manner));
+    private AcquireAttempt acquiring(int permits, AcquireOptions options, LockOperation.WaitMode waitMode) {
+        AcquireOptions checked = AcquireOptionValidation.check(options, waitMode);
+        return new AcquireAttempt(
+                client, new AcquireParameters(name, Demand.permits(permits, limit), checked, waitMode));
     }
 
     @Override

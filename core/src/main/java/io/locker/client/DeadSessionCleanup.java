@@ -120,17 +120,17 @@ final class DeadSessionCleanup {
 
     /** Reads locks until it has met enough sessions, and says whether there was something to clear. */
     private boolean clearSample(Iterator<LockName> names) {
-        Map<LockName, DecodedRecord> sights = new LinkedHashMap<>();
+        Map<LockName, DecodedRecord> records = new LinkedHashMap<>();
         Set<String> suspects = new TreeSet<>();
         while (names.hasNext() && suspects.size() < SAMPLED_SESSIONS) {
             LockName name = names.next();
             DecodedRecord decoded = adapter.look(name);
-            sights.put(name, decoded);
+            records.put(name, decoded);
             suspects.addAll(decoded.coming().sessions());
         }
         Set<String> dead = suspects.isEmpty() ? Set.of() : store.sessions().bury(suspects);
         List<LockName> untidy = new ArrayList<>();
-        sights.forEach((name, decoded) -> {
+        records.forEach((name, decoded) -> {
             boolean leftBehind = decoded.coming().isIdle() && !decoded.record().isEmpty();
             if (leftBehind || decoded.coming().sessions().stream().anyMatch(dead::contains)) {
                 untidy.add(name);

@@ -21,7 +21,7 @@ import java.util.Optional;
 record HoldTerms(LockName name, long grantedAt, long longest, long least, Optional<LockInfo.AttachedValue> attached) {
 
     /** The terms of a hold that is granted now. */
-    static HoldTerms of(LockClient client, AcquireTarget target, LockDetails lock) {
+    static HoldTerms of(LockClient client, AcquireParameters target, LockDetails lock) {
         AcquireOptions options = target.options();
         long longest = options.maxHold().map(Duration::toNanos).orElse(Long.MAX_VALUE);
         if (!options.renewal()) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class KeptLock {
 
     /** How many nanoseconds a thread waits for its turn here before it joins the ordinary queue. */
-    static final long PATIENCE = 25_000_000L;
+    static final long MAX_LOCAL_WAIT = 25_000_000L;
 
     /**
      * For how many nanoseconds running threads may overtake the next one that sleeps. Waking a thread takes as long as
@@ -34,7 +34,7 @@ final class KeptLock {
 
     private final LockClient client;
     private final TimeSource time;
-    private final AcquireTarget first;
+    private final AcquireParameters first;
     private final KeptGrant period;
     private final Semaphore turn = new Semaphore(1, true);
     private final ReentrantLock guard = new ReentrantLock();
@@ -44,7 +44,7 @@ final class KeptLock {
     private @Nullable KeptHold borrower;
     private boolean endedInUse;
 
-    KeptLock(LockClient client, AcquireTarget first) {
+    KeptLock(LockClient client, AcquireParameters first) {
         this.client = client;
         this.first = first;
         time = client.time();
@@ -91,7 +91,7 @@ final class KeptLock {
     }
 
     /** Gets the turn, which one thread has at a time; false if the caller has to ask the backend. */
-    boolean enter(AcquireTarget target, long now) {
+    boolean enter(AcquireParameters target, long now) {
         if (!canShareGrant(target.options(), first.options())) {
             end();
             return false;
@@ -103,10 +103,11 @@ final class KeptLock {
         return (target.waits() || !isInUse()) && awaitTurn(target);
     }
 
-    private boolean awaitTurn(AcquireTarget target) {
-        long longest = target.options().waitAtMost().map(Duration::toNanos).orElse(PATIENCE);
+    private boolean awaitTurn(AcquireParameters target) {
+        long longest = target.options().waitAtMost().map(Duration::toNanos).orElse(MAX_LOCAL_WAIT);
         try {
-            if (turn.tryAcquire(target.waits() ? Math.min(PATIENCE, longest) : PATIENCE, TimeUnit.NANOSECONDS)) {
+            if (turn.tryAcquire(
+                    target.waits() ? Math.min(MAX_LOCAL_WAIT, longest) : MAX_LOCAL_WAIT, TimeUnit.NANOSECONDS)) {
                 sliceEnd = time.nanos() + SLICE;
                 return true;
             }
@@ -122,7 +123,7 @@ final class KeptLock {
     }
 
     /** Asks the backend, for a caller that has the turn; null if the lock is busy. */
-    <X extends Exception> @Nullable Hold acquireFirstGrant(AcquireTarget target, KeptLocks.Awaiter<X> awaiter)
+    <X extends Exception> @Nullable Hold acquireFirstGrant(AcquireParameters target, KeptLocks.Awaiter<X> awaiter)
             throws X {
         Hold borrowed = null;
         try {
@@ -172,7 +173,7 @@ final class KeptLock {
 
     /** Begins a hold for a caller that has the turn; null if the period is over. */
     @Nullable
-    Hold take(AcquireTarget target, long askedAt) {
+    Hold take(AcquireParameters target, long askedAt) {
         boolean observed = client.reporter().accepts();
         KeptHold borrowed = lend(observed);
         if (borrowed == null) {

@@ -17,7 +17,7 @@ import java.util.List;
 final class KeptLockRecall {
 
     private final LockClient client;
-    private final AcquireTarget target;
+    private final AcquireParameters target;
     private final AcquireAttempt attempt;
 
     private enum Obstacle {
@@ -26,7 +26,7 @@ final class KeptLockRecall {
         HOLD_OR_WAITER
     }
 
-    KeptLockRecall(LockClient client, AcquireTarget target, AcquireAttempt attempt) {
+    KeptLockRecall(LockClient client, AcquireParameters target, AcquireAttempt attempt) {
         this.client = client;
         this.target = target;
         this.attempt = attempt;
@@ -41,7 +41,7 @@ final class KeptLockRecall {
         }
     }
 
-    private void follow(AcquireTarget again) {
+    private void follow(AcquireParameters again) {
         AcquireAttempt recall = attempt.delegate(again);
         recall.whenDone(Runnable::run, (hold, failure) -> {
             if (failure == null) {

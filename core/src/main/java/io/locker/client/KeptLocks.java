@@ -21,7 +21,7 @@ final class KeptLocks {
 
     private final LockClient client;
     private final boolean enabled;
-    private final Map<LockName, LockUsage> usages = new ConcurrentHashMap<>();
+    private final Map<LockName, KeptLockHeuristic> usages = new ConcurrentHashMap<>();
     private volatile long sweptAt;
 
     /** How a caller waits for an attempt that has started; null if the lock is busy. */
@@ -41,9 +41,9 @@ final class KeptLocks {
     }
 
     /** Acquires; null if the lock is busy. */
-    <X extends Exception> @Nullable Hold acquire(AcquireTarget target, Awaiter<X> awaiter) throws X {
+    <X extends Exception> @Nullable Hold acquire(AcquireParameters target, Awaiter<X> awaiter) throws X {
         long askedAt = client.time().nanos();
-        LockUsage usage = mayKeep(target) ? usage(target.name(), askedAt) : null;
+        KeptLockHeuristic usage = mayKeep(target) ? usage(target.name(), askedAt) : null;
         if (usage == null) {
             return owned(awaiter.await(new AcquireAttempt(client, target).start()));
         }
@@ -60,12 +60,13 @@ final class KeptLocks {
                 return hold;
             }
         }
-        AcquireTarget rest = kept == null ? target : target.after(client.time().nanos() - askedAt);
+        AcquireParameters rest =
+                kept == null ? target : target.after(client.time().nanos() - askedAt);
         return acquireOrdinary(rest, awaiter, usage, askedAt);
     }
 
     private <X extends Exception> @Nullable Hold acquireOrdinary(
-            AcquireTarget target, Awaiter<X> awaiter, LockUsage usage, long askedAt) throws X {
+            AcquireParameters target, Awaiter<X> awaiter, KeptLockHeuristic usage, long askedAt) throws X {
         boolean wasFree = false;
         usage.ordinaryAcquireBegan();
         try {
@@ -76,7 +77,7 @@ final class KeptLocks {
             return owned(hold);
         } finally {
             long now = client.time().nanos();
-            usage.ordinaryAcquireEnded(target.options(), wasFree && now - askedAt < KeptLock.PATIENCE, now);
+            usage.ordinaryAcquireEnded(target.options(), wasFree && now - askedAt < KeptLock.MAX_LOCAL_WAIT, now);
         }
     }
 
@@ -85,7 +86,7 @@ final class KeptLocks {
     }
 
     /** Holds with times of their own need timers, and actors must be seen by the search for deadlocks. */
-    private boolean mayKeep(AcquireTarget target) {
+    private boolean mayKeep(AcquireParameters target) {
         AcquireOptions options = target.options();
         return enabled
                 && target.demand().isExclusive()
@@ -96,8 +97,8 @@ final class KeptLocks {
                 && options.lease().orElse(client.lease()).compareTo(LONGEST_LEASE) <= 0;
     }
 
-    private @Nullable LockUsage usage(LockName name, long now) {
-        LockUsage usage = usages.get(name);
+    private @Nullable KeptLockHeuristic usage(LockName name, long now) {
+        KeptLockHeuristic usage = usages.get(name);
         if (usage != null) {
             return usage;
         }
@@ -105,12 +106,12 @@ final class KeptLocks {
             sweptAt = now;
             usages.values().removeIf(other -> other.isStale(now));
         }
-        return usages.size() < MOST ? usages.computeIfAbsent(name, absent -> new LockUsage(now)) : null;
+        return usages.size() < MOST ? usages.computeIfAbsent(name, absent -> new KeptLockHeuristic(now)) : null;
     }
 
     /** Somebody queues behind a grant of this client. Does not block. */
     void contended(LockName name, boolean grantIsKept) {
-        LockUsage usage = usages.get(name);
+        KeptLockHeuristic usage = usages.get(name);
         if (usage != null) {
             usage.contended(grantIsKept, client.time().nanos());
         }
@@ -118,7 +119,7 @@ final class KeptLocks {
 
     /** Whether a hold of this client uses a kept grant, so that recalling it is of no use. */
     boolean isInUse(LockName name) {
-        LockUsage usage = usages.get(name);
+        KeptLockHeuristic usage = usages.get(name);
         KeptLock latest = usage == null ? null : usage.latest();
         return latest != null && latest.isInUse();
     }

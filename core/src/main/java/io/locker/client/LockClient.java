@@ -50,7 +50,7 @@ public final class LockClient implements AutoCloseable {
     private final Settings settings;
     private final ClientThreads threads = new ClientThreads();
     private final SessionPool sessions = new SessionPool(this);
-    private final BackendAdapter.PartitionRouter places;
+    private final PartitionRouter places;
     private final KeptLocks keptLocks;
     private final Set<AcquireAttempt> pollingAttempts = ConcurrentHashMap.newKeySet();
     private final LocalDeadlockDetector actorWaits = new LocalDeadlockDetector();
@@ -79,7 +79,7 @@ public final class LockClient implements AutoCloseable {
      */
     public LockClient(StoreBackend store, Settings settings) {
         this.settings = settings;
-        places = new BackendAdapter.PartitionRouter(this, store, List.of(new StoreAdapter(this, store)));
+        places = new PartitionRouter(this, store, List.of(new StoreAdapter(this, store)));
         keptLocks = new KeptLocks(this, settings.keepsLocks());
     }
 
@@ -91,7 +91,7 @@ public final class LockClient implements AutoCloseable {
      */
     public LockClient(PartitionedLog log, Settings settings) {
         this.settings = settings;
-        places = new BackendAdapter.PartitionRouter(
+        places = new PartitionRouter(
                 this,
                 log,
                 log.partitions().stream()
@@ -109,7 +109,7 @@ public final class LockClient implements AutoCloseable {
     public LockClient(ServiceConnector service, Settings settings) {
         this.settings = settings;
         ParticipantSettings figures = ParticipantSettings.of(SessionPool.newId());
-        places = new BackendAdapter.PartitionRouter(this, service, List.of(new ServiceAdapter(this, service, figures)));
+        places = new PartitionRouter(this, service, List.of(new ServiceAdapter(this, service, figures)));
         keptLocks = new KeptLocks(this, settings.keepsLocks());
     }
 
@@ -241,7 +241,8 @@ public final class LockClient implements AutoCloseable {
         requireQueue("No work can be merged", name);
         MergePointRegistry present = mergePoints.get();
         if (present == null) {
-            mergePoints.compareAndSet(null, new MergePointRegistry(new ClientWorkClaims(this), SessionPool.newId()));
+            mergePoints.compareAndSet(
+                    null, new MergePointRegistry(new ClientWorkClaimSender(this), SessionPool.newId()));
             present = Objects.requireNonNull(mergePoints.get());
         }
         return present;
@@ -346,13 +347,13 @@ public final class LockClient implements AutoCloseable {
         ClaimId id = new ClaimId("break", breaks.incrementAndGet());
         ClaimUpdateTracker handle = adapter.want(
                 name, session, new LockOperation.BreakHolds(id, holder(), reason), (from, told) -> done.complete(told));
-        ClaimUpdate updates = TimedWaits.awaitUpdate(this, done, handle.driver());
+        ClaimUpdate update = TimedWaits.awaitUpdate(this, done, handle.driver());
         handle.driver().awaitDelivery(); // the same answer ends this client's own holds
         handle.driver().forget(handle);
-        if (updates instanceof ClaimUpdate.Failed failed) {
+        if (update instanceof ClaimUpdate.Failed failed) {
             throw LockFailureTranslator.about("name=" + name.value(), failed.why());
         }
-        if (updates == null) {
+        if (update == null) {
             throw new OutcomeUnknownException(
                     "The backend did not answer in time, and the lock may be broken later. name=" + name.value(), null);
         }
@@ -371,7 +372,7 @@ public final class LockClient implements AutoCloseable {
      * the lock came back, which leaves nothing to break.
      */
     private boolean recall(LockName name) {
-        AcquireTarget briefly = new AcquireTarget(
+        AcquireParameters briefly = new AcquireParameters(
                 name,
                 Demand.exclusive(),
                 AcquireOptions.within(Duration.ofMillis(ClaimOrigin.RECALL_MILLIS)),

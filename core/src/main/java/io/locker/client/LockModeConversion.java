@@ -36,8 +36,8 @@ final class LockModeConversion {
         try {
             refuseUnlessUpgradable();
             Optional<Duration> longest = options.waitAtMost();
-            ClaimUpdate updates = longest.filter(Duration::isZero).isPresent() ? null : awaitUpgrade(longest);
-            Optional<ClientHold> upgraded = updates == null ? upgradeNow() : Optional.of(hold.converted(updates));
+            ClaimUpdate update = longest.filter(Duration::isZero).isPresent() ? null : awaitUpgrade(longest);
+            Optional<ClientHold> upgraded = update == null ? upgradeNow() : Optional.of(hold.converted(update));
             return upgraded.orElseThrow(() -> TimedWaits.timeout(handle.driver().others(handle), hold));
         } finally {
             underWay.set(false);
@@ -120,16 +120,16 @@ final class LockModeConversion {
 
     /** Upgrades if no reader is in the way, and ends the wait if one is. Readers that are dead are found to be so. */
     private Optional<ClientHold> upgradeNow() {
-        ClaimUpdate updates;
+        ClaimUpdate update;
         try {
-            updates = hold.answerTo(
+            update = hold.answerTo(
                     new LockOperation.Convert(handle.id(), LockMode.EXCLUSIVE, LockOperation.WaitMode.TRY));
         } catch (OutcomeUnknownException e) {
             CompletableFuture<ClaimUpdate> unused = stay();
             handle.driver().driveLater();
             throw e;
         }
-        return updates instanceof ClaimUpdate.Busy ? Optional.empty() : Optional.of(hold.converted(updates));
+        return update instanceof ClaimUpdate.Busy ? Optional.empty() : Optional.of(hold.converted(update));
     }
 
     private CompletableFuture<ClaimUpdate> stay() {

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * delivery applies entries and remembers what they mean. Joining the log and saving snapshots is done on threads of the
  * client.
  */
-final class LogAdapter extends BackendAdapter.StateMachineAdapter {
+final class LogAdapter extends StateMachineAdapter {
     private final LogBackend log;
     private final LogFollower feed;
     private final LogParticipant participant;
@@ -132,9 +132,9 @@ final class LogAdapter extends BackendAdapter.StateMachineAdapter {
     }
 
     @Override
-    public BackendResponse send(BackendRequest ask, SessionDriver session) {
-        BackendResponse seen = question(one -> one.ask(ask));
-        return seen != null ? seen : new BackendResponse.Failed(tooLate());
+    public BackendResponse send(BackendRequest request, SessionDriver session) {
+        BackendResponse response = question(one -> one.ask(request));
+        return response != null ? response : new BackendResponse.Failed(tooLate());
     }
 
     /** Asks something, and waits for the answer for the request timeout at most; null if none came. */
@@ -201,13 +201,13 @@ final class LogAdapter extends BackendAdapter.StateMachineAdapter {
 
     /** Waits until this participant knows all that was in the log when it asked. */
     private void catchUp() {
-        BackendResponse seen = question(LogParticipant::read);
-        if (seen == null) {
+        BackendResponse response = question(LogParticipant::read);
+        if (response == null) {
             throw with(LogParticipant::progress).phase() == LogParticipant.Phase.SERVING
                     ? new BackendUnavailableException("The log did not deliver the entry in time.", null)
                     : notReady();
         }
-        if (seen instanceof BackendResponse.Failed failed) {
+        if (response instanceof BackendResponse.Failed failed) {
             throw failed.why() instanceof BackendUnavailableException unavailable
                     ? unavailable
                     : new BackendUnavailableException("The log could not be read up to its end.", failed.why());

@@ -11,9 +11,9 @@ import io.locker.tableclient.CatchUpReporter;
 import io.locker.tableclient.LogParticipant;
 import io.locker.tableclient.LogParticipant.Phase;
 import io.locker.tableclient.LogParticipant.Progress;
-import io.locker.tableclient.ReplicaSyncRequest;
-import io.locker.tableclient.ReplicaSyncRequest.Follow;
-import io.locker.tableclient.ReplicaSyncRequest.SaveSnapshot;
+import io.locker.tableclient.ReplicaIoRequest;
+import io.locker.tableclient.ReplicaIoRequest.Follow;
+import io.locker.tableclient.ReplicaIoRequest.SaveSnapshot;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -38,14 +38,14 @@ final class LogFollower {
 
     /** Does what is to be done at the log beside appending, on this thread; saves snapshots only if told to. */
     void pump(boolean saves) {
-        ReplicaSyncRequest task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
+        ReplicaIoRequest task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
         while (task != null) {
             run(task);
             task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
         }
     }
 
-    private void run(ReplicaSyncRequest task) {
+    private void run(ReplicaIoRequest task) {
         try {
             if (task instanceof Follow follow) {
                 follow(follow.from());

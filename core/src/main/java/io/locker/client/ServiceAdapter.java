@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * remembers what it hears. Lines are opened by those who ask something and wait for the answer, or on threads of the
  * client.
  */
-final class ServiceAdapter extends BackendAdapter.StateMachineAdapter {
+final class ServiceAdapter extends StateMachineAdapter {
     /** How long an explanation of a failure is waited for: it is worth less than the failure itself. */
     private static final Duration EXPLANATION = Duration.ofSeconds(1);
 
@@ -124,11 +124,11 @@ final class ServiceAdapter extends BackendAdapter.StateMachineAdapter {
         boolean over = false;
         try {
             int rounds = 0;
-            for (int seen = 1; seen > 0 && rounds < MOST_ROUNDS; ) {
+            for (int response = 1; response > 0 && rounds < MOST_ROUNDS; ) {
                 rounds = sendFrom(rounds);
                 if (rounds < MOST_ROUNDS) {
-                    seen = looks.addAndGet(-seen);
-                    over = seen == 0;
+                    response = looks.addAndGet(-response);
+                    over = response == 0;
                 }
             }
         } finally {
@@ -294,18 +294,18 @@ final class ServiceAdapter extends BackendAdapter.StateMachineAdapter {
     }
 
     @Override
-    public BackendResponse send(BackendRequest ask, SessionDriver session) {
-        if (ask instanceof BackendRequest.OpenSession) {
+    public BackendResponse send(BackendRequest request, SessionDriver session) {
+        if (request instanceof BackendRequest.OpenSession) {
             guarded(() -> sessions.put(session.id(), session));
         }
-        BackendResponse seen =
-                ServiceMessageFactory.seen(ask, question(one -> one.ask(ask), client().requestTimeout()));
-        if (ask instanceof BackendRequest.OpenSession
-                && seen instanceof BackendResponse.Failed failed
+        BackendResponse response =
+                ServiceMessageFactory.seen(request, question(one -> one.ask(request), client().requestTimeout()));
+        if (request instanceof BackendRequest.OpenSession
+                && response instanceof BackendResponse.Failed failed
                 && failed.why().effect() == LockException.Effect.NOTHING_CHANGED) {
             guarded(() -> sessions.remove(session.id(), session)); // it never lived, so nobody will say that it ended
         }
-        return seen;
+        return response;
     }
 
     /** Asks something, and waits for the answer. */

@@ -169,12 +169,12 @@ final class SessionDriver {
 
     /** Sends what is due; while another thread waits for an answer there is nothing to send. */
     private void drive() {
-        BackendRequest ask = take();
-        while (ask != null) {
+        BackendRequest request = take();
+        while (request != null) {
             tellLoss(); // closing a lost session may hang, and its holders must not wait for that
-            BackendResponse seen = adapter.send(ask, this);
-            put(seen);
-            ask = seen instanceof BackendResponse.Failed ? null : take();
+            BackendResponse response = adapter.send(request, this);
+            put(response);
+            request = response instanceof BackendResponse.Failed ? null : take();
         }
         tellLoss();
     }
@@ -182,23 +182,23 @@ final class SessionDriver {
     private @Nullable BackendRequest take() {
         guard.lock();
         try {
-            BackendRequest ask = keeper.next(time.nanos());
-            busy = busy || ask != null;
+            BackendRequest request = keeper.next(time.nanos());
+            busy = busy || request != null;
             rest();
-            return ask;
+            return request;
         } finally {
             guard.unlock();
         }
     }
 
-    private void put(BackendResponse seen) {
+    private void put(BackendResponse response) {
         guard.lock();
         try {
             busy = false;
-            if (seen instanceof BackendResponse.Failed failed) {
+            if (response instanceof BackendResponse.Failed failed) {
                 lastFailure = failed.why();
             }
-            keeper.answer(seen, time.nanos());
+            keeper.answer(response, time.nanos());
             rest();
         } finally {
             guard.unlock();

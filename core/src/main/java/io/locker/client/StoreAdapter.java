@@ -90,54 +90,54 @@ final class StoreAdapter implements BackendAdapter {
     }
 
     @Override
-    public BackendResponse send(BackendRequest ask, SessionDriver session) {
-        return send(ask, new WakeUpDispatcher(session.id()));
+    public BackendResponse send(BackendRequest request, SessionDriver session) {
+        return send(request, new WakeUpDispatcher(session.id()));
     }
 
     /**
      * Sends what a state machine asks, and turns failures into answers. The listener is that of a session to be opened.
      */
-    BackendResponse send(BackendRequest ask, WakeListener listener) {
+    BackendResponse send(BackendRequest request, WakeListener listener) {
         try {
-            return answer(ask, listener);
+            return answer(request, listener);
         } catch (BackendUnavailableException | OutcomeUnknownException | NotPermittedException e) {
             return new BackendResponse.Failed(e);
         } catch (RuntimeException e) {
-            return new BackendResponse.Failed(unexpected(ask, e));
+            return new BackendResponse.Failed(unexpected(request, e));
         }
     }
 
-    private BackendResponse answer(BackendRequest ask, WakeListener listener) {
-        if (ask instanceof BackendRequest.Read read) {
+    private BackendResponse answer(BackendRequest request, WakeListener listener) {
+        if (request instanceof BackendRequest.Read read) {
             return new BackendResponse.CurrentRecord(store.read(read.name()));
         }
-        if (ask instanceof BackendRequest.Post post) {
+        if (request instanceof BackendRequest.Post post) {
             return new BackendResponse.CurrentRecord(store.post(post.name(), post.requests(), post.wake()));
         }
-        if (ask instanceof BackendRequest.Write write) {
+        if (request instanceof BackendRequest.Write write) {
             UncontendedRelease release = write.release();
             return new BackendResponse.Written(
                     release == null ? store.compareAndSet(write.swap()) : store.release(release));
         }
-        if (ask instanceof BackendRequest.FindDeadSessions bury) {
+        if (request instanceof BackendRequest.FindDeadSessions bury) {
             return new BackendResponse.DeadSessions(store.sessions().bury(bury.suspects()));
         }
-        if (ask instanceof BackendRequest.Heartbeat beat) {
+        if (request instanceof BackendRequest.Heartbeat beat) {
             return new BackendResponse.Alive(store.sessions().beat(beat.session()));
         }
-        if (ask instanceof BackendRequest.OpenSession open) {
+        if (request instanceof BackendRequest.OpenSession open) {
             store.sessions().open(open.session(), listener);
             return new BackendResponse.Alive(true);
         }
-        store.sessions().close(((BackendRequest.CloseSession) ask).session());
+        store.sessions().close(((BackendRequest.CloseSession) request).session());
         return new BackendResponse.Alive(false);
     }
 
     /** A backend that throws anything else has a fault; what it changed is not known. */
-    private static LockException unexpected(BackendRequest ask, RuntimeException e) {
+    private static LockException unexpected(BackendRequest request, RuntimeException e) {
         return new OutcomeUnknownException(
                 "The backend failed in a way that it should not. request="
-                        + ask.getClass().getSimpleName() + " fault=" + e,
+                        + request.getClass().getSimpleName() + " fault=" + e,
                 e);
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * an uncontended lock costs no change of threads, and one of the client's otherwise. Updates are taken under the guard,
  * in order, and whoever takes them does nothing there but remember them.
  */
-final class StoreLockDriver implements BackendAdapter.ClaimDriver {
+final class StoreLockDriver implements ClaimDriver {
     private static final WakeListener NOBODY = new WakeListener() {
         @Override
         public void wake(LockName name) {}
@@ -39,7 +39,7 @@ final class StoreLockDriver implements BackendAdapter.ClaimDriver {
     private final StoreAdapter adapter;
     private final LockClient client;
     private final TimeSource time;
-    private final StateMachineMutex guard = new StateMachineMutex(this::tell);
+    private final CombiningMutex guard = new CombiningMutex(this::tell);
     private final StoreLockClient lockClient;
     private final Map<ClaimId, ClaimUpdateTracker> handles = new ConcurrentHashMap<>();
     private boolean busy;
@@ -191,11 +191,11 @@ final class StoreLockDriver implements BackendAdapter.ClaimDriver {
                 }
                 return;
             }
-            BackendRequest ask = take();
-            if (ask == null) {
+            BackendRequest request = take();
+            if (request == null) {
                 return;
             }
-            letsIn = put(adapter.send(ask, NOBODY)) && !letsIn;
+            letsIn = put(adapter.send(request, NOBODY)) && !letsIn;
         }
     }
 
@@ -219,26 +219,26 @@ final class StoreLockDriver implements BackendAdapter.ClaimDriver {
                 return null;
             }
             long now = time.nanos();
-            BackendRequest ask = lockClient.next(now);
-            busy = ask != null;
-            if (ask == null) {
+            BackendRequest request = lockClient.next(now);
+            busy = request != null;
+            if (request == null) {
                 tell(); // who has heard everything is no reason to stay
                 scheduleNext(now);
             }
-            return ask;
+            return request;
         });
     }
 
     /** Hands on an answer, and says whether somebody can be let in now. */
-    private boolean put(BackendResponse seen) {
+    private boolean put(BackendResponse response) {
         return guard.with(() -> {
             busy = false;
             if (answered != null) {
                 answered.complete(true);
                 answered = null;
             }
-            lockClient.answer(seen, time.nanos());
-            if (seen instanceof BackendResponse.CurrentRecord || seen instanceof BackendResponse.Written) {
+            lockClient.answer(response, time.nanos());
+            if (response instanceof BackendResponse.CurrentRecord || response instanceof BackendResponse.Written) {
                 recordReadAt = time.nanos();
             }
             return lockClient.decoded().coming().hasOpenGrant();
@@ -246,10 +246,10 @@ final class StoreLockDriver implements BackendAdapter.ClaimDriver {
     }
 
     private void tell() {
-        for (ClaimUpdate updates : lockClient.updates()) {
-            ClaimUpdateTracker handle = handles.get(updates.id());
-            if (handle != null && handle.take(updates)) {
-                handles.remove(updates.id());
+        for (ClaimUpdate update : lockClient.updates()) {
+            ClaimUpdateTracker handle = handles.get(update.id());
+            if (handle != null && handle.take(update)) {
+                handles.remove(update.id());
             }
         }
     }

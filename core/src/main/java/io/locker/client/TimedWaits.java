@@ -58,7 +58,7 @@ final class TimedWaits {
 
     /** Waits for the client's request timeout at most, through interrupts; null if nothing came. */
     static @Nullable ClaimUpdate awaitUpdate(
-            LockClient client, CompletableFuture<ClaimUpdate> pending, BackendAdapter.ClaimDriver claimDriver) {
+            LockClient client, CompletableFuture<ClaimUpdate> pending, ClaimDriver claimDriver) {
         claimDriver.drive(pending::isDone);
         long giveUpAt = client.time().nanos() + client.requestTimeout().toNanos();
         return client.time().await(giveUpAt, pending) ? pending.join() : null;

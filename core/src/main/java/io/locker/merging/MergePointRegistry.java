@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** All merge points of one client. What is submitted on one name goes together, whoever has made the merge point. */
 public final class MergePointRegistry {
-    private final WorkClaims claims;
+    private final WorkClaimSender claims;
     private final String client;
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Place, MergeQueue> queues = new ConcurrentHashMap<>();
@@ -36,7 +36,7 @@ public final class MergePointRegistry {
      * @param claims how the client claims locks
      * @param client a name for the client that none ever had or will have
      */
-    public MergePointRegistry(WorkClaims claims, String client) {
+    public MergePointRegistry(WorkClaimSender claims, String client) {
         this.claims = claims;
         this.client = client;
     }

@@ -7,8 +7,8 @@ import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.OperationId;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.merging.WorkClaims.ClaimOutcome;
-import io.locker.merging.WorkClaims.WorkClaim;
+import io.locker.merging.WorkClaimSender.ClaimOutcome;
+import io.locker.merging.WorkClaimSender.WorkClaim;
 import io.locker.merging.WorkFormat.Numbered;
 import io.locker.merging.WorkFormat.Parcel;
 import io.locker.spi.TimeSource;
@@ -36,7 +36,7 @@ final class MergeQueue {
     private static final long FIRST_PAUSE = 50_000_000L;
     private static final int MOST_DOUBLINGS = 4;
 
-    private final WorkClaims claims;
+    private final WorkClaimSender claims;
     private final LockName name;
     private final String client;
     private final AtomicLong numbers;
@@ -61,7 +61,7 @@ final class MergeQueue {
      * @param client the name of the client in its operations
      * @param numbers the number that the client gave last; it has one row of numbers for all names
      */
-    MergeQueue(WorkClaims claims, LockName name, String client, AtomicLong numbers) {
+    MergeQueue(WorkClaimSender claims, LockName name, String client, AtomicLong numbers) {
         this.claims = claims;
         this.name = name;
         this.client = client;
@@ -135,7 +135,7 @@ final class MergeQueue {
         ClaimOutcome outcome = claim.outcome().join();
         if (outcome instanceof ClaimOutcome.Granted granted) {
             failures = 0;
-            TurnRequests requests = new TurnRequests(granted.turn(), claims.time(), claims.workers());
+            TurnRequestSender requests = new TurnRequestSender(granted.turn(), claims.time(), claims.workers());
             work(new MergeTurn(granted.turn(), this, requests), next);
         } else if (outcome instanceof ClaimOutcome.Settled settled) {
             failures = 0;
@@ -307,7 +307,7 @@ final class MergeQueue {
             one.lastFailure = why;
             boolean isPatient = one.hasLimit()
                     || (one.maybeApplied
-                            && now - failingSince < claims.patience().toNanos());
+                            && now - failingSince < claims.outageLimit().toNanos());
             return mayPass && isPatient && !claims.isClosed();
         } finally {
             guard.unlock();

@@ -1,7 +1,7 @@
 package io.locker.merging;
 
 import io.locker.api.OperationId;
-import io.locker.merging.WorkClaims.Turn;
+import io.locker.merging.WorkClaimSender.Turn;
 import io.locker.merging.WorkFormat.Numbered;
 import io.locker.merging.WorkFormat.Parcel;
 import io.locker.spi.TimeSource;
@@ -33,7 +33,7 @@ final class MergeTurn {
 
     private final Turn turn;
     private final MergeQueue queue;
-    private final TurnRequests requests;
+    private final TurnRequestSender requests;
     /** All that was seen in this turn: what comes in two claims, or is seen again, is done once. */
     private final Map<OperationId, EncodedOperation> seen = new HashMap<>();
 
@@ -59,7 +59,7 @@ final class MergeTurn {
         }
     }
 
-    MergeTurn(Turn turn, MergeQueue queue, TurnRequests requests) {
+    MergeTurn(Turn turn, MergeQueue queue, TurnRequestSender requests) {
         this.requests = requests;
         this.turn = turn;
         this.queue = queue;
@@ -155,8 +155,8 @@ final class MergeTurn {
 
     /** While this client has operations ready, a fast worker does not wait for the backend. */
     private Map<String, String> waiting() {
-        long patience = lastBatchNanos < SLOW_BATCH ? 0 : lastBatchNanos / 4;
-        return own.isEmpty() ? requests.waiting() : requests.waitingWithin(patience);
+        long maxWait = lastBatchNanos < SLOW_BATCH ? 0 : lastBatchNanos / 4;
+        return own.isEmpty() ? requests.waiting() : requests.waitingWithin(maxWait);
     }
 
     private void addOwn(List<Submission> submissions) {

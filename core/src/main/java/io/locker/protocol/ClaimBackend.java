@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 interface ClaimBackend<C extends ProcessWideClaim> {
 
     /** Makes a claim with what this kind of backend has to know of it. */
-    C newClaim(LockName name, Claim first, LockOperation.WaitMode manner);
+    C newClaim(LockName name, Claim first, LockOperation.WaitMode waitMode);
 
     /** Sends what brings a claim to the backend, also once more if its place in the queue is gone. */
     void sendAcquire(C claim);

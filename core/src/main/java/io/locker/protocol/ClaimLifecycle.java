@@ -100,7 +100,7 @@ public abstract class ClaimLifecycle<C extends ProcessWideClaim> implements Clai
 
     private void acquire(LockName name, LockOperation.Acquire operation) {
         Claim claim = operation.claim();
-        boolean joins = operation.manner() == LockOperation.WaitMode.QUEUE
+        boolean joins = operation.waitMode() == LockOperation.WaitMode.QUEUE
                 && claim.demand().isExclusive()
                 && !standsAlone(claim);
         if (joins) {
@@ -111,7 +111,7 @@ public abstract class ClaimLifecycle<C extends ProcessWideClaim> implements Clai
                 }
             }
         }
-        open(name, claim, operation.manner());
+        open(name, claim, operation.waitMode());
     }
 
     private void join(C present, Claim claim) {
@@ -124,8 +124,8 @@ public abstract class ClaimLifecycle<C extends ProcessWideClaim> implements Clai
         tell(new ClaimUpdate.Queued(claim.id(), 0, position));
     }
 
-    private C open(LockName name, Claim first, LockOperation.WaitMode manner) {
-        C opened = newClaim(name, first, manner);
+    private C open(LockName name, Claim first, LockOperation.WaitMode waitMode) {
+        C opened = newClaim(name, first, waitMode);
         index.add(opened);
         sendAcquire(opened);
         return opened;
@@ -135,7 +135,7 @@ public abstract class ClaimLifecycle<C extends ProcessWideClaim> implements Clai
     protected final void detachQueue(C claim) {
         Claim first = claim.localQueue.poll();
         if (first != null) {
-            C next = open(claim.name, first, claim.manner);
+            C next = open(claim.name, first, claim.waitMode);
             claim.localQueue.forEach(waiting -> index.join(next, waiting));
             claim.localQueue.clear();
         }

@@ -20,9 +20,9 @@ import java.util.Set;
  * @param written the lock as the document has it: what counts. Not to be changed
  * @param coming the lock as the next write will make it: without the dead, with the inbox, at the store's present time.
  *     Grants that the document does not have are open. Not to be changed
- * @param burying whether the document has claims of sessions that are dead
+ * @param hasDeadSessions whether the document has claims of sessions that are dead
  */
-public record DecodedRecord(LockRecord record, LockState written, LockState coming, boolean burying) {
+public record DecodedRecord(LockRecord record, LockState written, LockState coming, boolean hasDeadSessions) {
 
     /**
      * Reads a record.
@@ -87,6 +87,6 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
         return coming.hasOpenGrant()
                 || (coming.isIdle() && !record.isEmpty())
                 || record.inbox().size() > longestInbox
-                || burying;
+                || hasDeadSessions;
     }
 }

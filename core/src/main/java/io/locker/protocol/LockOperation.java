@@ -36,9 +36,9 @@ public sealed interface LockOperation {
      * and cannot be found any more, it is not sent again, and ends with a failure whose outcome is unknown.
      *
      * @param claim the claim, with an id never used before
-     * @param manner how to wait
+     * @param waitMode how to wait
      */
-    record Acquire(Claim claim, WaitMode manner) implements LockOperation {
+    record Acquire(Claim claim, WaitMode waitMode) implements LockOperation {
         @Override
         public ClaimId id() {
             return claim.id();
@@ -85,10 +85,10 @@ public sealed interface LockOperation {
      *
      * @param id the claim
      * @param mode the mode to have; the present one ends a wait for another
-     * @param manner {@link WaitMode#TRY} to have it now or stay as it is, which ends a wait as well; else to wait for
+     * @param waitMode {@link WaitMode#TRY} to have it now or stay as it is, which ends a wait as well; else to wait for
      *     it
      */
-    record Convert(ClaimId id, LockMode mode, WaitMode manner) implements LockOperation {
+    record Convert(ClaimId id, LockMode mode, WaitMode waitMode) implements LockOperation {
 
         /**
          * To wait for a mode.

@@ -72,7 +72,7 @@ final class PendingOperation {
 
     boolean tries() {
         return operation instanceof LockOperation.Acquire acquire
-                && (timeIsUp || acquire.manner() == LockOperation.WaitMode.TRY);
+                && (timeIsUp || acquire.waitMode() == LockOperation.WaitMode.TRY);
     }
 
     /** Whether it may go in one write with the release of the kept grant before it. It gets one chance for that. */
@@ -98,7 +98,8 @@ final class PendingOperation {
     }
 
     private boolean draws() {
-        return operation instanceof LockOperation.Acquire acquire && acquire.manner() == LockOperation.WaitMode.TICKET;
+        return operation instanceof LockOperation.Acquire acquire
+                && acquire.waitMode() == LockOperation.WaitMode.TICKET;
     }
 
     /** A write that nobody answered may have let its claim in, with this number. */
@@ -130,7 +131,7 @@ final class PendingOperation {
             return state.release(at, release.lingerMicros() == 0 ? 0 : now + release.lingerMicros(), context);
         }
         if (operation instanceof LockOperation.Convert convert) {
-            return convert.manner() == LockOperation.WaitMode.TRY
+            return convert.waitMode() == LockOperation.WaitMode.TRY
                     ? state.tryConvert(at, convert.mode(), context)
                     : state.convert(at, convert.mode(), context);
         }

@@ -64,7 +64,7 @@ final class PlannedWrite {
             }
         }
 
-        private boolean isUnburied() {
+        private boolean needsExpiryCheck() {
             return reply instanceof Reply.Busy && !pending.deadSessionsChecked;
         }
     }
@@ -131,7 +131,7 @@ final class PlannedWrite {
     List<PlannedOperation> answered(RequiredStep done) {
         List<PlannedOperation> answered = new ArrayList<>(steps.size());
         for (PlannedOperation step : steps) {
-            boolean reached = done == RequiredStep.WRITE ? !step.isUnburied() : step.need == done;
+            boolean reached = done == RequiredStep.WRITE ? !step.needsExpiryCheck() : step.need == done;
             if (reached && !step.leftOut) {
                 answered.add(step);
             }
@@ -141,7 +141,7 @@ final class PlannedWrite {
 
     /** Whether a try would be refused although those in its way may be dead. */
     boolean needsDeadSessionCheck() {
-        return any(PlannedOperation::isUnburied);
+        return any(PlannedOperation::needsExpiryCheck);
     }
 
     /** The operations are on their way to the store. */

@@ -34,7 +34,7 @@ public abstract class ProcessWideClaim {
 
     final LockName name;
     final ClaimId id;
-    final LockOperation.WaitMode manner;
+    final LockOperation.WaitMode waitMode;
     final Deque<Claim> localQueue = new ArrayDeque<>();
     /** What the backend was asked for. */
     final Claim asked;
@@ -64,12 +64,12 @@ public abstract class ProcessWideClaim {
     private long servesUntil;
 
     /** Makes a claim that is on its way, for whoever comes first. */
-    protected ProcessWideClaim(LockName name, Claim owner, LockOperation.WaitMode manner) {
+    protected ProcessWideClaim(LockName name, Claim owner, LockOperation.WaitMode waitMode) {
         this.name = name;
         this.id = owner.id();
         this.asked = owner;
         this.owner = owner;
-        this.manner = manner;
+        this.waitMode = waitMode;
     }
 
     /** The lock; the first one, if the claim is for several. */
@@ -88,8 +88,8 @@ public abstract class ProcessWideClaim {
     }
 
     /** How it waits. */
-    public final LockOperation.WaitMode manner() {
-        return manner;
+    public final LockOperation.WaitMode waitMode() {
+        return waitMode;
     }
 
     /** To whom it belongs now. */
@@ -151,7 +151,7 @@ public abstract class ProcessWideClaim {
 
     /** Whether a claim that waits in the queue wants the same, and may stand in the queue of this one. */
     final boolean mayBeJoinedBy(Claim claim) {
-        return manner == LockOperation.WaitMode.QUEUE
+        return waitMode == LockOperation.WaitMode.QUEUE
                 && phase != Phase.LEAVING
                 && converting == null
                 && owner.demand().equals(claim.demand())

@@ -175,14 +175,14 @@ public final class SessionLifecycle {
     /**
      * Takes the answer to what {@link #next} said.
      *
-     * @param seen the answer
+     * @param response the answer
      * @param now the time
      */
-    public void answer(BackendResponse seen, long now) {
+    public void answer(BackendResponse response, long now) {
         BackendRequest asked = inFlight;
         inFlight = null;
         checkDeadline(now);
-        if (seen instanceof BackendResponse.Failed failed) {
+        if (response instanceof BackendResponse.Failed failed) {
             failures++;
             if (asked instanceof BackendRequest.OpenSession && failed.why() instanceof OutcomeUnknownException) {
                 lose(Loss.Reason.BACKEND_DOWN, now);
@@ -194,7 +194,7 @@ public final class SessionLifecycle {
         failures = 0;
         if (asked instanceof BackendRequest.CloseSession) {
             ended = true;
-        } else if (seen instanceof BackendResponse.Alive alive && !alive.alive()) {
+        } else if (response instanceof BackendResponse.Alive alive && !alive.alive()) {
             lose(Loss.Reason.EXPIRED, now);
             ended = true;
         } else if (phase == Phase.NEW || phase == Phase.ALIVE) {

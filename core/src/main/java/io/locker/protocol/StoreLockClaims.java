@@ -40,13 +40,13 @@ final class StoreLockClaims extends ClaimLifecycle<StoreLockClaims.StoreClaim> {
         /** How often it was sent: more than once if it was missing from the store. */
         private int sent;
 
-        private StoreClaim(LockName name, Claim first, LockOperation.WaitMode manner) {
-            super(name, first, manner);
+        private StoreClaim(LockName name, Claim first, LockOperation.WaitMode waitMode) {
+            super(name, first, waitMode);
         }
 
         /** Whether it is a ticket whose number is not settled yet. */
         boolean awaitsNumber() {
-            return manner == LockOperation.WaitMode.TICKET && number == 0 && phase == Phase.WAITING;
+            return waitMode == LockOperation.WaitMode.TICKET && number == 0 && phase == Phase.WAITING;
         }
     }
 
@@ -67,15 +67,15 @@ final class StoreLockClaims extends ClaimLifecycle<StoreLockClaims.StoreClaim> {
     // How to ask the store.
 
     @Override
-    public StoreClaim newClaim(LockName name, Claim first, LockOperation.WaitMode manner) {
+    public StoreClaim newClaim(LockName name, Claim first, LockOperation.WaitMode waitMode) {
         addSession(first.id().session());
-        return new StoreClaim(name, first, manner);
+        return new StoreClaim(name, first, waitMode);
     }
 
     @Override
     public void sendAcquire(StoreClaim claim) {
         claim.sent++;
-        claim.acquire = pendingOperations.add(new LockOperation.Acquire(claim.asked, claim.manner), claim.id);
+        claim.acquire = pendingOperations.add(new LockOperation.Acquire(claim.asked, claim.waitMode), claim.id);
     }
 
     @Override
@@ -140,7 +140,7 @@ final class StoreLockClaims extends ClaimLifecycle<StoreLockClaims.StoreClaim> {
     /** A ticket keeps the number that it was told, or ends. */
     @Override
     public @Nullable LockException whyNotAgain(StoreClaim claim) {
-        if (claim.manner == LockOperation.WaitMode.TICKET && claim.number != 0) {
+        if (claim.waitMode == LockOperation.WaitMode.TICKET && claim.number != 0) {
             return new BackendUnavailableException(
                     "The place in the queue is gone; draw another ticket. " + claim.fields(), null);
         }

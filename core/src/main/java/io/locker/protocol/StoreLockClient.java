@@ -71,7 +71,7 @@ public final class StoreLockClient {
     private boolean mustRead;
     private boolean woken;
     private boolean looking;
-    private boolean buryNext;
+    private boolean expireNext;
     private boolean tidying;
     private int failures;
     private long resumeAt;
@@ -194,9 +194,9 @@ public final class StoreLockClient {
             return new BackendRequest.Read(name);
         }
         while (pendingOperations.anyIsUrgent() || (pendingOperations.anyMayWait() && isTimeToClear(now))) {
-            BackendRequest ask = run(plan(pendingOperations.all(), now), now);
-            if (ask != null) {
-                return ask;
+            BackendRequest request = run(plan(pendingOperations.all(), now), now);
+            if (request != null) {
+                return request;
             }
         }
         if (callsForWrite()) {
@@ -207,8 +207,8 @@ public final class StoreLockClient {
             missedKeepers = Set.of();
             return recall;
         }
-        if (buryNext) {
-            buryNext = false;
+        if (expireNext) {
+            expireNext = false;
             Set<String> suspects =
                     tidying ? claims.outlook.others(decoded, dead) : claims.outlook.inTheWay(decoded, dead);
             tidying = false;
@@ -279,10 +279,10 @@ public final class StoreLockClient {
     /**
      * Takes the answer to what {@link #next} said.
      *
-     * @param seen the answer
+     * @param response the answer
      * @param now the time
      */
-    public void answer(BackendResponse seen, long now) {
+    public void answer(BackendResponse response, long now) {
         if (inFlight == null) {
             throw new IllegalStateException("An answer came although nothing was asked. name=" + name.value());
         }
@@ -290,42 +290,42 @@ public final class StoreLockClient {
         pendingOperations.answered();
         PlannedWrite draft = drafted;
         drafted = null;
-        if (seen instanceof BackendResponse.Failed failed) {
+        if (response instanceof BackendResponse.Failed failed) {
             failed(failed.why(), draft, now);
             return;
         }
         failures = 0;
         try {
-            take(seen, draft, now);
+            take(response, draft, now);
         } catch (UnreadableDocumentException e) {
             failed(unreadable(e), draft, now);
         }
     }
 
-    private void take(BackendResponse seen, @Nullable PlannedWrite draft, long now) {
-        if (seen instanceof BackendResponse.DeadSessions buried) {
+    private void take(BackendResponse response, @Nullable PlannedWrite draft, long now) {
+        if (response instanceof BackendResponse.DeadSessions buried) {
             dropDead(buried.dead());
             pendingOperations.forEach(pending -> pending.deadSessionsChecked = true);
             return;
         }
-        boolean written = seen instanceof BackendResponse.Written answer
+        boolean written = response instanceof BackendResponse.Written answer
                 && answer.result().applied();
         see(
-                seen instanceof BackendResponse.Written answer
+                response instanceof BackendResponse.Written answer
                         ? answer.result().record()
-                        : ((BackendResponse.CurrentRecord) seen).record());
+                        : ((BackendResponse.CurrentRecord) response).record());
         if (draft != null) {
             draft.markAnswered();
             Set<String> missed = draft.missedKeepers(decoded, claims.sessions());
             missedKeepers = missed.isEmpty() ? missedKeepers : missed;
-            if (written || seen instanceof BackendResponse.CurrentRecord) {
+            if (written || response instanceof BackendResponse.CurrentRecord) {
                 finish(draft, written ? PendingOperation.RequiredStep.WRITE : PendingOperation.RequiredStep.POST);
             } else {
                 draft.wasRefused();
             }
         }
         compare(now);
-        buryNext = tidying || (looking && claims.outlook.anyWaits());
+        expireNext = tidying || (looking && claims.outlook.anyWaits());
     }
 
     private void dropDead(Set<String> sessions) {
@@ -371,7 +371,7 @@ public final class StoreLockClient {
             }
         }
         claims.letHurriedGo(why);
-        if (failures >= settings.patience()) {
+        if (failures >= settings.maxFailures()) {
             claims.giveUp(why);
         }
     }
@@ -400,7 +400,7 @@ public final class StoreLockClient {
         if (pendingOperations.anyIsUrgent()
                 || mustRead
                 || woken
-                || buryNext
+                || expireNext
                 || !missedKeepers.isEmpty()
                 || callsForWrite()) {
             return resumeAt;

@@ -8,11 +8,11 @@ import io.locker.statemachine.StateMachineLimits;
  * @param limits the limits of one lock
  * @param handOvers how far a process hands the lock on inside itself while others wait in the store
  * @param longestInbox how many requests may lie in an inbox before whoever sees them folds them
- * @param patience how many failures in a row an acquire that has no place in the queue yet lives through
+ * @param maxFailures how many failures in a row an acquire that has no place in the queue yet lives through
  * @param pace how often to look
  */
 public record StoreLockSettings(
-        StateMachineLimits limits, HandOverLimits handOvers, int longestInbox, int patience, PollIntervals pace) {
+        StateMachineLimits limits, HandOverLimits handOvers, int longestInbox, int maxFailures, PollIntervals pace) {
 
     /**
      * How far a process hands the lock on inside itself, which costs no request, once it knows that others wait in the
@@ -62,7 +62,7 @@ public record StoreLockSettings(
                 limits,
                 handOvers,
                 longestInbox,
-                patience,
+                maxFailures,
                 new PollIntervals(pace.waiting(), 10_000_000_000L, pace.audit(), pace.keep()));
     }
 }

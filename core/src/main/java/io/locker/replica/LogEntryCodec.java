@@ -260,7 +260,7 @@ public final class LogEntryCodec {
         }
 
         @Override
-        public LineCodec.Writer lift(Command.RaiseTokens command) {
+        public LineCodec.Writer raiseTokens(Command.RaiseTokens command) {
             return out.fact("lift").number(command.micros());
         }
 
@@ -283,7 +283,7 @@ public final class LogEntryCodec {
         }
 
         @Override
-        public LineCodec.Writer letGo(Command.ReleaseOne command) {
+        public LineCodec.Writer releaseOne(Command.ReleaseOne command) {
             return request("let-go", command.request())
                     .id(command.claim())
                     .word(command.lock().value());

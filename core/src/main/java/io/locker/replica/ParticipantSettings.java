@@ -22,10 +22,10 @@ public record ParticipantSettings(
      *
      * @param commands how many commands go into one entry at most
      * @param characters after how many characters of commands an entry is full
-     * @param patience how many failures in a row an acquire that has no place in the queue yet lives through
+     * @param maxFailures how many failures in a row an acquire that has no place in the queue yet lives through
      * @param handOvers how far a process hands a lock on inside itself while others wait
      */
-    public record RequestPacing(int commands, int characters, int patience, HandOverLimits handOvers) {}
+    public record RequestPacing(int commands, int characters, int maxFailures, HandOverLimits handOvers) {}
 
     /**
      * Returns the figures that hold unless others are set.

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The table of one participant: applies the entries of a log one after the other, and makes and checks snapshots.
  *
  * <p>Whatever it decides follows from the entries alone, so all participants decide the same: which marks are void,
- * where tokens are lifted, what the digest is. A table that differs from what others say it should be throws
+ * where tokens are raised, what the digest is. A table that differs from what others say it should be throws
  * {@link DivergedException}.
  */
 public final class Replica {

@@ -91,11 +91,11 @@ public final class SessionExpiryTracker {
      *
      * @param table the table
      * @param now the time
-     * @param patience how much longer to wait, by rank
+     * @param rankDelay how much longer to wait, by rank
      * @param again after how long to say it again
      * @return commands that end them
      */
-    public List<Command> overdue(LockTable table, long now, long patience, long again) {
+    public List<Command> overdue(LockTable table, long now, long rankDelay, long again) {
         List<Command> over = new ArrayList<>();
         while (!checks.isEmpty() && now - checks.peek().at >= 0) {
             String id = checks.remove().session;
@@ -108,8 +108,8 @@ public final class SessionExpiryTracker {
             long due = since + lease(session.get());
             if (now - due < 0) {
                 checks.add(new ExpiryCheck(due, id));
-            } else if (now - due < patience) {
-                checks.add(new ExpiryCheck(due + patience, id));
+            } else if (now - due < rankDelay) {
+                checks.add(new ExpiryCheck(due + rankDelay, id));
             } else {
                 over.add(new Command.ExpireSession(id, session.get().beat(), table.term()));
                 checks.add(new ExpiryCheck(now + again, id));

@@ -127,7 +127,7 @@ final class ActiveLocks implements OperationContext.GrantPolicy {
     }
 
     /** Ends the hold of one lock of those that a claim holds together, and returns the others; all, if it cannot be. */
-    List<LockName> letGo(ClaimId id, LockName name, List<LockName> held, OperationContext context) {
+    List<LockName> releaseOne(ClaimId id, LockName name, List<LockName> held, OperationContext context) {
         LockState lock = open(name);
         if (!held.contains(name) || lock.holders.grant(id) == null) {
             return held;
@@ -234,7 +234,7 @@ final class ActiveLocks implements OperationContext.GrantPolicy {
         return counter;
     }
 
-    void lift(long micros) {
+    void raiseTokens(long micros) {
         counter = Math.max(counter, micros);
     }
 

@@ -93,7 +93,7 @@ public sealed interface Command {
          * @param command the command
          * @return Done; Refused if there would be too few numbers left
          */
-        R lift(RaiseTokens command);
+        R raiseTokens(RaiseTokens command);
 
         /**
          * Asks for one lock, or for several at once.
@@ -125,7 +125,7 @@ public sealed interface Command {
          * @param command the command
          * @return Released, also if the claim holds only others; Unknown if it holds nothing; Refused
          */
-        R letGo(ReleaseOne command);
+        R releaseOne(ReleaseOne command);
 
         /**
          * Changes the mode of a hold.
@@ -282,7 +282,7 @@ public sealed interface Command {
     record RaiseTokens(long micros) implements Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
-            return handler.lift(this);
+            return handler.raiseTokens(this);
         }
     }
 
@@ -368,7 +368,7 @@ public sealed interface Command {
     record ReleaseOne(RequestId request, ClaimId claim, LockName lock) implements ClientCommand {
         @Override
         public <R> R dispatch(Handler<R> handler) {
-            return handler.letGo(this);
+            return handler.releaseOne(this);
         }
     }
 

@@ -108,7 +108,7 @@ public final class LockState extends LockTransitions {
      */
     public Reply release(ClaimId id, long keepUntil, OperationContext context) {
         advance(context);
-        Reply reply = letGo(id, keepUntil, context);
+        Reply reply = endHold(id, keepUntil, context);
         grantNext(context);
         return reply;
     }

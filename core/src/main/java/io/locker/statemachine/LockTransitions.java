@@ -84,7 +84,7 @@ abstract sealed class LockTransitions extends LockView permits LockState {
     }
 
     /** Ends a hold, without granting. */
-    final Reply letGo(ClaimId id, long keepUntil, OperationContext context) {
+    final Reply endHold(ClaimId id, long keepUntil, OperationContext context) {
         Grant grant = holders.grant(id);
         LingeringGrant lingering = grant == null ? holders.removeLingering(id) : null;
         if (lingering != null) {

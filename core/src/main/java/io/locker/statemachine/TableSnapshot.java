@@ -323,7 +323,7 @@ public final class TableSnapshot {
             long grants = in.number();
             LockTable begun = new LockTable(0, limits);
             begun.restore(time, term);
-            begun.locks.lift(grants);
+            begun.locks.raiseTokens(grants);
             writeHead(begun.time(), begun.term(), begun.grants(), again);
             table = begun;
         }

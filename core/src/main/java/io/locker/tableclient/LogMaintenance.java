@@ -76,7 +76,7 @@ final class LogMaintenance {
         }
         if (replica.wantsMark() != wantsMark) {
             wantsMark = replica.wantsMark();
-            markAt = now + patience(now);
+            markAt = now + rankDelay(now);
         }
     }
 
@@ -93,7 +93,7 @@ final class LogMaintenance {
     }
 
     /** How much longer than the first in rank this participant waits. */
-    private long patience(long now) {
+    private long rankDelay(long now) {
         int before = 0;
         for (SessionView session : replica.table().sessions()) {
             if (own.contains(session.session())) {
@@ -131,15 +131,15 @@ final class LogMaintenance {
     List<Command> commands(long now) {
         List<Command> commands = new ArrayList<>();
         if (watch.isDue(now)) {
-            commands.addAll(watch.overdue(replica.table(), now, patience(now), MOST_SLOTS * settings.slot()));
+            commands.addAll(watch.overdue(replica.table(), now, rankDelay(now), MOST_SLOTS * settings.slot()));
         }
         if (replica.table().nextChange() != 0 && now - Math.max(tickAt(), notBefore) >= 0) {
-            long patience = patience(now);
-            if (now - tickAt() >= patience) {
+            long rankDelay = rankDelay(now);
+            if (now - tickAt() >= rankDelay) {
                 commands.add(new Command.Tick());
                 notBefore = now + settings.slot();
             } else {
-                notBefore = tickAt() + patience;
+                notBefore = tickAt() + rankDelay;
             }
         }
         return commands;

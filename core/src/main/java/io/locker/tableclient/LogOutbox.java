@@ -56,7 +56,7 @@ final class LogOutbox {
 
     /** Takes the answer to a question. */
     interface AnswerReceiver {
-        void answer(long ticket, BackendResponse seen);
+        void answer(long ticket, BackendResponse response);
     }
 
     /** An entry that was handed out to be appended, and whose questions they are. */

@@ -127,17 +127,17 @@ public final class LogParticipant {
     /**
      * Takes a question of a session: to be opened, kept alive or closed.
      *
-     * @param ask the question
+     * @param request the question
      * @return a ticket for the answer
      */
-    public long ask(BackendRequest ask) {
+    public long ask(BackendRequest request) {
         member.begin();
-        if (ask instanceof BackendRequest.OpenSession open) {
+        if (request instanceof BackendRequest.OpenSession open) {
             chores.opened(open.session().id());
-        } else if (ask instanceof BackendRequest.CloseSession close) {
+        } else if (request instanceof BackendRequest.CloseSession close) {
             chores.closed(close.session());
         }
-        return answerStopped(outbox.ask(ReplyTranslator.command(ask)));
+        return answerStopped(outbox.ask(ReplyTranslator.command(request)));
     }
 
     /**
@@ -241,7 +241,7 @@ public final class LogParticipant {
         SentEntry sent = outbox.failed(why, now, this::answer);
         sent.entry().digest().ifPresent(chores::sayAgain);
         member.barrierLost(sent.number());
-        if (outbox.failures() >= settings.pace().patience()) {
+        if (outbox.failures() >= settings.pace().maxFailures()) {
             claims.giveUp(why);
         }
     }
@@ -269,12 +269,12 @@ public final class LogParticipant {
      * @param now the time
      * @return a task; null if one is in hand or there is nothing to do
      */
-    public @Nullable ReplicaSyncRequest nextTask(boolean saves, long now) {
+    public @Nullable ReplicaIoRequest nextTask(boolean saves, long now) {
         return member.nextTask(saves ? chores.toSave() : null, now);
     }
 
     /**
-     * Takes what {@link ReplicaSyncRequest.LoadSnapshot} found.
+     * Takes what {@link ReplicaIoRequest.LoadSnapshot} found.
      *
      * @param newest the newest snapshot
      * @param madeAt when the log was made, in microseconds
@@ -297,7 +297,7 @@ public final class LogParticipant {
 
     /** The snapshot was saved. */
     public void saved() {
-        if (member.done() instanceof ReplicaSyncRequest.SaveSnapshot save) {
+        if (member.done() instanceof ReplicaIoRequest.SaveSnapshot save) {
             chores.saved(save.snapshot());
         }
     }
@@ -313,7 +313,7 @@ public final class LogParticipant {
         if (failures > 0) {
             outbox.failQuestions(why, this::answer);
         }
-        if (failures >= settings.pace().patience()) {
+        if (failures >= settings.pace().maxFailures()) {
             claims.giveUp(why);
         }
     }

@@ -6,9 +6,9 @@ import io.locker.spi.LogBackend.Entry;
 import io.locker.spi.LogBackend.Snapshot;
 import io.locker.tableclient.LogParticipant.Phase;
 import io.locker.tableclient.LogParticipant.Progress;
-import io.locker.tableclient.ReplicaSyncRequest.Follow;
-import io.locker.tableclient.ReplicaSyncRequest.LoadSnapshot;
-import io.locker.tableclient.ReplicaSyncRequest.SaveSnapshot;
+import io.locker.tableclient.ReplicaIoRequest.Follow;
+import io.locker.tableclient.ReplicaIoRequest.LoadSnapshot;
+import io.locker.tableclient.ReplicaIoRequest.SaveSnapshot;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ final class ReplicaSync {
     private int mismatches;
     private boolean overlaps;
     private boolean following;
-    private @Nullable ReplicaSyncRequest inHand;
+    private @Nullable ReplicaIoRequest inHand;
     private long notBefore;
     private int failures;
     private long barrier;
@@ -127,7 +127,7 @@ final class ReplicaSync {
     }
 
     @Nullable
-    ReplicaSyncRequest nextTask(@Nullable Snapshot toSave, long now) {
+    ReplicaIoRequest nextTask(@Nullable Snapshot toSave, long now) {
         if (inHand != null || now - notBefore < 0 || phase == Phase.NEW || phase == Phase.STOPPED) {
             return null;
         }
@@ -157,8 +157,8 @@ final class ReplicaSync {
 
     /** The task is done; returns it. */
     @Nullable
-    ReplicaSyncRequest done() {
-        ReplicaSyncRequest done = inHand;
+    ReplicaIoRequest done() {
+        ReplicaIoRequest done = inHand;
         inHand = null;
         failures = 0;
         return done;

@@ -14,14 +14,14 @@ final class ReplyTranslator {
     private ReplyTranslator() {}
 
     /** What a session asks, as the table knows it. */
-    static Command command(BackendRequest ask) {
-        if (ask instanceof BackendRequest.OpenSession open) {
+    static Command command(BackendRequest request) {
+        if (request instanceof BackendRequest.OpenSession open) {
             long lease = open.session().timeToLive().toNanos() / 1_000;
             return new Command.OpenSession(open.session().id(), open.session().holder(), lease);
         }
-        return ask instanceof BackendRequest.Heartbeat beat
+        return request instanceof BackendRequest.Heartbeat beat
                 ? new Command.Heartbeat(beat.session())
-                : new Command.CloseSession(((BackendRequest.CloseSession) ask).session());
+                : new Command.CloseSession(((BackendRequest.CloseSession) request).session());
     }
 
     /** What the table said to a question of a session. */

@@ -119,15 +119,15 @@ public final class ServiceClient {
      * Takes a question of a session: to be opened, kept alive or closed. It is answered by {@link CommandExecuted},
      * which {@link ServiceMessageFactory#seen} understands, or {@link Failed}.
      *
-     * @param ask the question
+     * @param request the question
      * @return a ticket for the answer
      */
-    public long ask(BackendRequest ask) {
-        if (ask instanceof BackendRequest.CloseSession close) {
+    public long ask(BackendRequest request) {
+        if (request instanceof BackendRequest.CloseSession close) {
             forget(close.session());
         }
-        Question question = outbox.ask(id -> new ServiceCall.ExecuteCommand(id, ReplyTranslator.command(ask)));
-        question.opens = ask instanceof BackendRequest.OpenSession open ? open.session() : null;
+        Question question = outbox.ask(id -> new ServiceCall.ExecuteCommand(id, ReplyTranslator.command(request)));
+        question.opens = request instanceof BackendRequest.OpenSession open ? open.session() : null;
         return question.ticket;
     }
 
@@ -227,7 +227,7 @@ public final class ServiceClient {
     public void ended(LockException why, long now) {
         int failures = connection.ended(now);
         outbox.connectionEnded();
-        if (failures >= settings.pace().patience()) {
+        if (failures >= settings.pace().maxFailures()) {
             for (PendingRequest pending : requests.all()) {
                 claims.giveUp(pending, TableClaims.told(pending.maybeDone, why));
             }
@@ -412,7 +412,7 @@ public final class ServiceClient {
             pending.maybeDone = false;
         }
         requests.again(pending);
-        if (!mayBeLater || pending.failures >= settings.pace().patience()) {
+        if (!mayBeLater || pending.failures >= settings.pace().maxFailures()) {
             claims.giveUp(pending, why);
         }
         if (mayBeLater) {

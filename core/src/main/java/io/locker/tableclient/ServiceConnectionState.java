@@ -95,14 +95,14 @@ final class ServiceConnectionState {
      * missing for far too long.
      *
      * @param oldest when the oldest call was sent that is not answered; null if there is none
-     * @param patience how long it may be silent
+     * @param maxSilence how long it may be silent
      */
     @Nullable
-    Long deadAt(@Nullable Long oldest, long patience) {
+    Long deadAt(@Nullable Long oldest, long maxSilence) {
         if (state != State.OPEN || oldest == null) {
             return null;
         }
-        long silent = (heardAt - oldest > 0 ? heardAt : oldest) + Math.min(answerTimeout, patience);
+        long silent = (heardAt - oldest > 0 ? heardAt : oldest) + Math.min(answerTimeout, maxSilence);
         long unanswered = oldest + answerTimeout;
         return silent - unanswered < 0 ? silent : unanswered;
     }

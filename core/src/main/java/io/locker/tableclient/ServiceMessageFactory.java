@@ -167,13 +167,13 @@ public final class ServiceMessageFactory {
     /**
      * Says what an answer to a question of a session means.
      *
-     * @param ask the question
+     * @param request the question
      * @param answer the answer
      * @return whether the session is alive now, or why nobody knows
      */
-    public static BackendResponse seen(BackendRequest ask, Response answer) {
+    public static BackendResponse seen(BackendRequest request, Response answer) {
         if (answer instanceof CommandExecuted replied) {
-            return ReplyTranslator.seen(replied.reply(), ask instanceof BackendRequest.CloseSession);
+            return ReplyTranslator.seen(replied.reply(), request instanceof BackendRequest.CloseSession);
         }
         return new BackendResponse.Failed(
                 answer instanceof Failed failed

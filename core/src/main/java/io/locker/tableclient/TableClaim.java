@@ -23,8 +23,8 @@ final class TableClaim extends ProcessWideClaim {
 
     private long toldAt;
 
-    TableClaim(LockName name, Claim first, LockOperation.WaitMode manner) {
-        super(name, first, manner);
+    TableClaim(LockName name, Claim first, LockOperation.WaitMode waitMode) {
+        super(name, first, waitMode);
     }
 
     /** The locks that it is for. */

@@ -42,8 +42,8 @@ final class TableClaims extends ClaimLifecycle<TableClaim> {
     // How to ask the table.
 
     @Override
-    public TableClaim newClaim(LockName name, Claim first, LockOperation.WaitMode manner) {
-        return new TableClaim(name, first, manner);
+    public TableClaim newClaim(LockName name, Claim first, LockOperation.WaitMode waitMode) {
+        return new TableClaim(name, first, waitMode);
     }
 
     /** Who says who he is waits by himself, so that the table can see whether he waits for himself. */
@@ -54,13 +54,13 @@ final class TableClaims extends ClaimLifecycle<TableClaim> {
 
     @Override
     public void sendAcquire(TableClaim claim) {
-        sendAcquire(claim, claim.manner() != LockOperation.WaitMode.TRY);
+        sendAcquire(claim, claim.waitMode() != LockOperation.WaitMode.TRY);
     }
 
     private void sendAcquire(TableClaim claim, boolean mayWait) {
         Claim asked = claim.asked();
         claim.acquire = requests.send(
-                new LockOperation.Acquire(asked, claim.manner()),
+                new LockOperation.Acquire(asked, claim.waitMode()),
                 asked.id(),
                 request -> new Command.Acquire(request, claim.name(), asked, mayWait));
     }
@@ -72,10 +72,10 @@ final class TableClaims extends ClaimLifecycle<TableClaim> {
             long since = release.lingerMicros() == 0 ? 0 : (now - claim.grantedAt()) / 1_000;
             long atLeast = release.lingerMicros() + since;
             requests.send(operation, at, request -> new Command.Release(request, at, atLeast));
-        } else if (operation instanceof LockOperation.ReleaseOne letGo) {
-            requests.send(operation, at, request -> new Command.ReleaseOne(request, at, letGo.lock()));
+        } else if (operation instanceof LockOperation.ReleaseOne releaseOne) {
+            requests.send(operation, at, request -> new Command.ReleaseOne(request, at, releaseOne.lock()));
         } else if (operation instanceof LockOperation.Convert convert) {
-            boolean mayWait = convert.manner() != LockOperation.WaitMode.TRY;
+            boolean mayWait = convert.waitMode() != LockOperation.WaitMode.TRY;
             requests.send(operation, at, request -> new Command.Convert(request, at, convert.mode(), mayWait));
         } else if (operation instanceof LockOperation.Attach attach) {
             requests.send(

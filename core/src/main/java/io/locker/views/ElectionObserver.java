@@ -58,7 +58,7 @@ final class ElectionObserver implements Election.Observation {
             } catch (IllegalStateException clientClosed) {
                 return;
             } catch (LockException unavailable) {
-                // The next look may go better. Until then the news grows old, as seenAgo() says.
+                // The next look may go better. Until then the observation ages, as seenAgo() says.
             }
             closed.pause(election.settings().lookAgain());
         }

@@ -44,23 +44,23 @@ final class HeldLeadership implements Leadership {
 
     /** Runs the body on this thread, and then lets the next one lead. */
     void run(Election.Body work) {
-        @Nullable Throwable news = null;
+        @Nullable Throwable unexpected = null;
         try {
             notes.takeOver();
             if (begin()) {
                 work.lead(this);
             }
         } catch (Throwable failure) {
-            news = isNews(failure) ? failure : null;
+            unexpected = isUnexpected(failure) ? failure : null;
         }
         finish();
-        if (news != null) { // told last, as a log may be slow
-            ElectionLogger.warn("A leader failed. election=" + election.name() + " token=" + token(), news);
+        if (unexpected != null) { // told last, as a log may be slow
+            ElectionLogger.warn("A leader failed. election=" + election.name() + " token=" + token(), unexpected);
         }
     }
 
     /** That a body ends by the interrupt or the loss that ended its lead is as it should be. */
-    private boolean isNews(Throwable failure) {
+    private boolean isUnexpected(Throwable failure) {
         return end().isEmpty() || !(failure instanceof InterruptedException || failure instanceof LockLostException);
     }
 

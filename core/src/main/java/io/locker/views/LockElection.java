@@ -41,8 +41,8 @@ public final class LockElection implements Election {
     public interface Turns {
 
         /**
-         * Does as {@link DistributedLock#acquire(AcquireOptions)}. That the leader may be in the same process is no
-         * news to a candidate, and is not logged.
+         * Does as {@link DistributedLock#acquire(AcquireOptions)}. A candidate may wait for a leader in its own
+         * process, so that is not logged.
          *
          * @param options how long to wait, and how to hold
          * @return the hold

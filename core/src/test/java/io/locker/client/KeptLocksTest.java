@@ -77,7 +77,7 @@ class KeptLocksTest {
     }
 
     private static void takeOften(DistributedLock taken, AcquireOptions options) throws InterruptedException {
-        for (int i = 0; i <= LockUsage.STREAK; i++) {
+        for (int i = 0; i <= KeptLockHeuristic.STREAK; i++) {
             taken.acquire(options).close();
         }
     }
@@ -333,13 +333,13 @@ class KeptLocksTest {
         takeOften(lock, USUAL);
         assertThat(isFree()).isTrue();
 
-        time.advance(ofNanos(LockUsage.COOLDOWN));
+        time.advance(ofNanos(KeptLockHeuristic.COOLDOWN));
         borrow().close();
     }
 
     @Test
     void keepsNoLockThatItTakesSeldom() throws Exception {
-        for (int i = 0; i < 2 * LockUsage.STREAK; i++) {
+        for (int i = 0; i < 2 * KeptLockHeuristic.STREAK; i++) {
             lock.acquire().close();
             assertThat(isFree()).isTrue();
             time.advance(ofNanos(KeptGrant.IDLE));
@@ -448,7 +448,7 @@ class KeptLocksTest {
 
         borrow().close();
 
-        for (int i = 0; i < LockUsage.STREAK + 2; i++) {
+        for (int i = 0; i < KeptLockHeuristic.STREAK + 2; i++) {
             assertThat(List.of(events.take(), events.take())).containsExactly("granted", "released");
         }
     }

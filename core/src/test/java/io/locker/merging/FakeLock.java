@@ -7,9 +7,9 @@ import io.locker.api.LockInfo;
 import io.locker.api.LockLostException;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
-import io.locker.merging.WorkClaims.ClaimOutcome;
-import io.locker.merging.WorkClaims.Turn;
-import io.locker.merging.WorkClaims.WorkClaim;
+import io.locker.merging.WorkClaimSender.ClaimOutcome;
+import io.locker.merging.WorkClaimSender.Turn;
+import io.locker.merging.WorkClaimSender.WorkClaim;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.ClaimId;
 import java.lang.reflect.Proxy;
@@ -177,7 +177,7 @@ final class FakeLock {
     }
 
     /** One client of the lock. */
-    final class FakeClient implements WorkClaims {
+    final class FakeClient implements WorkClaimSender {
         private final String session;
         private final TimeSource time;
         private final AtomicLong numbers = new AtomicLong();
@@ -214,7 +214,7 @@ final class FakeLock {
         }
 
         @Override
-        public Duration patience() {
+        public Duration outageLimit() {
             return Duration.ofSeconds(20);
         }
 

@@ -331,10 +331,10 @@ class MergePointTest {
         Shop shop = new Shop();
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();
-        WorkClaims.WorkClaim strange = lock.claims("b").claim(FakeLock.NAME, "merge9:of a later version");
+        WorkClaimSender.WorkClaim strange = lock.claims("b").claim(FakeLock.NAME, "merge9:of a later version");
         shop.mayBegin.release(10);
 
         assertThat(get(first)).isEqualTo(1);
-        assertThat(get(strange.outcome())).isInstanceOf(WorkClaims.ClaimOutcome.Granted.class);
+        assertThat(get(strange.outcome())).isInstanceOf(WorkClaimSender.ClaimOutcome.Granted.class);
     }
 }

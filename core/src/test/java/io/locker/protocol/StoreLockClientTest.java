@@ -45,8 +45,8 @@ class StoreLockClientTest {
         wants(id, LockOperation.WaitMode.TICKET);
     }
 
-    private void wants(ClaimId id, LockOperation.WaitMode manner) {
-        lockClient.want(new LockOperation.Acquire(Claim.of(id, Demand.exclusive(), ClaimOrigin.NONE), manner), now);
+    private void wants(ClaimId id, LockOperation.WaitMode waitMode) {
+        lockClient.want(new LockOperation.Acquire(Claim.of(id, Demand.exclusive(), ClaimOrigin.NONE), waitMode), now);
     }
 
     private BackendRequest asks() {

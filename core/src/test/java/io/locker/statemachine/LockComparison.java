@@ -69,16 +69,16 @@ final class LockComparison {
     }
 
     /** Of two holds that exclude each other, the one that was seen later has the greater token. */
-    private void see(SeenGrant sight) {
-        if (seen.contains(sight)) {
+    private void see(SeenGrant seenGrant) {
+        if (seen.contains(seenGrant)) {
             return;
         }
         for (SeenGrant earlier : seen) {
-            if (sight.conflictsWith(earlier) && sight.token <= earlier.token) {
-                throw new AssertionError("Tokens are out of order: " + earlier + ", then " + sight + path());
+            if (seenGrant.conflictsWith(earlier) && seenGrant.token <= earlier.token) {
+                throw new AssertionError("Tokens are out of order: " + earlier + ", then " + seenGrant + path());
             }
         }
-        seen.add(sight);
+        seen.add(seenGrant);
     }
 
     private void require(String expected, String actual) {

@@ -99,7 +99,7 @@ final class LockTableFixture {
         return apply(new Command.Release(requestOf(claim), ClaimFixtures.id(claim), atLeast));
     }
 
-    Reply letGo(String claim, String lock) {
+    Reply releaseOne(String claim, String lock) {
         return apply(new Command.ReleaseOne(requestOf(claim), ClaimFixtures.id(claim), new LockName(lock)));
     }
 

@@ -53,14 +53,14 @@ class MultiLockClaimTest {
         table.acquireAll(exclusive("a1"), "x", "y", "z");
         table.acquire("y", exclusive("b1"));
 
-        assertThat(table.letGo("a1", "y")).isEqualTo(Reply.RELEASED);
+        assertThat(table.releaseOne("a1", "y")).isEqualTo(Reply.RELEASED);
         assertThat(table.granted()).containsExactly("b1@y");
         assertThat(table.holders("x")).containsExactly("a1");
-        assertThat(table.letGo("a1", "y")).isEqualTo(Reply.RELEASED);
+        assertThat(table.releaseOne("a1", "y")).isEqualTo(Reply.RELEASED);
         assertThat(table.holders("y")).containsExactly("b1");
         Invariants.check(table.table());
         assertThat(table.restored().digest()).isEqualTo(table.table().digest());
-        assertThat(table.letGo("a1", "x")).isEqualTo(Reply.RELEASED);
+        assertThat(table.releaseOne("a1", "x")).isEqualTo(Reply.RELEASED);
         assertThat(table.release("a1")).isEqualTo(Reply.RELEASED);
         assertThat(table.isHeld("z")).isFalse();
     }
@@ -70,7 +70,7 @@ class MultiLockClaimTest {
         table.acquire("y", exclusive("a1"));
         table.acquireAll(exclusive("b1"), "x", "y");
 
-        assertThat(table.letGo("b1", "x")).isEqualTo(Reply.UNKNOWN);
+        assertThat(table.releaseOne("b1", "x")).isEqualTo(Reply.UNKNOWN);
         table.release("a1");
         assertThat(table.granted()).containsExactlyInAnyOrder("b1@x", "b1@y");
     }

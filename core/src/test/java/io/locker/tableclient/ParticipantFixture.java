@@ -15,9 +15,9 @@ import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Demand;
 import io.locker.tableclient.LogParticipant.Answer;
-import io.locker.tableclient.ReplicaSyncRequest.Follow;
-import io.locker.tableclient.ReplicaSyncRequest.LoadSnapshot;
-import io.locker.tableclient.ReplicaSyncRequest.SaveSnapshot;
+import io.locker.tableclient.ReplicaIoRequest.Follow;
+import io.locker.tableclient.ReplicaIoRequest.LoadSnapshot;
+import io.locker.tableclient.ReplicaIoRequest.SaveSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,7 +89,7 @@ final class ParticipantFixture {
 
         boolean step() {
             boolean busy = false;
-            for (ReplicaSyncRequest task = participant.nextTask(true, now);
+            for (ReplicaIoRequest task = participant.nextTask(true, now);
                     task != null;
                     task = participant.nextTask(true, now)) {
                 run(task);
@@ -121,7 +121,7 @@ final class ParticipantFixture {
             }
         }
 
-        private void run(ReplicaSyncRequest task) {
+        private void run(ReplicaIoRequest task) {
             if (task instanceof LoadSnapshot) {
                 next = 0;
                 participant.loaded(Optional.ofNullable(newest), madeAt, now);
@@ -169,8 +169,8 @@ final class ParticipantFixture {
         }
 
         boolean lastAnswer() {
-            BackendResponse seen = answers.get(answers.size() - 1).seen();
-            return seen instanceof BackendResponse.Alive alive && alive.alive();
+            BackendResponse response = answers.get(answers.size() - 1).seen();
+            return response instanceof BackendResponse.Alive alive && alive.alive();
         }
     }
 }

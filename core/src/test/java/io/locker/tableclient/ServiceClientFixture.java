@@ -191,11 +191,11 @@ final class ServiceClientFixture {
             return acquire(session, LockOperation.WaitMode.TICKET, List.of());
         }
 
-        ClaimId acquire(String session, LockOperation.WaitMode manner, List<LockName> together) {
+        ClaimId acquire(String session, LockOperation.WaitMode waitMode, List<LockName> together) {
             claims++;
             ClaimId id = new ClaimId(session, claims);
             Claim claim = new Claim(id, Demand.exclusive(), ClaimOrigin.NONE, "", together);
-            serviceClient.want(LOCK, new LockOperation.Acquire(claim, manner), now);
+            serviceClient.want(LOCK, new LockOperation.Acquire(claim, waitMode), now);
             return id;
         }
 

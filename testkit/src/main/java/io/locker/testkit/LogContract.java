@@ -82,7 +82,7 @@ public abstract class LogContract {
     @Test
     void aFollowerGetsWhatIsThereAndWhatComes() {
         long first = log.append("a");
-        LogRecorder recorder = new LogRecorder();
+        RecordingLogFollower recorder = new RecordingLogFollower();
         try (Subscription subscription = log.follow(first, recorder)) {
             assertThat(subscription).isNotNull();
             recorder.await(1);
@@ -98,7 +98,7 @@ public abstract class LogContract {
         log.append("a");
         long second = log.append("b");
         log.append("c");
-        LogRecorder recorder = new LogRecorder();
+        RecordingLogFollower recorder = new RecordingLogFollower();
         try (Subscription subscription = log.follow(second, recorder)) {
             assertThat(subscription).isNotNull();
             recorder.await(2);
@@ -108,8 +108,8 @@ public abstract class LogContract {
 
     @Test
     void allClientsSeeAllEntriesInOneOrder() throws InterruptedException {
-        LogRecorder here = new LogRecorder();
-        LogRecorder there = new LogRecorder();
+        RecordingLogFollower here = new RecordingLogFollower();
+        RecordingLogFollower there = new RecordingLogFollower();
         long first = log.append("start");
         Subscription one = log.follow(first, here);
         Subscription two = subject.open().follow(first, there);
@@ -165,7 +165,7 @@ public abstract class LogContract {
     void textsOfAllKindsComeBackAsTheyWere() {
         String odd = "two\nlines \u0000 \u00e4 \ud83d\ude00 " + "x".repeat(50_000);
         long first = log.append(odd);
-        LogRecorder recorder = new LogRecorder();
+        RecordingLogFollower recorder = new RecordingLogFollower();
         try (Subscription subscription = log.follow(first, recorder)) {
             assertThat(subscription).isNotNull();
             recorder.await(1);
@@ -177,7 +177,7 @@ public abstract class LogContract {
     void anEntryMayBeAsLongAsManyRequestsTogether() {
         String many = "x".repeat(LONG_ENTRY);
         long first = log.append(many);
-        LogRecorder recorder = new LogRecorder();
+        RecordingLogFollower recorder = new RecordingLogFollower();
         try (Subscription subscription = log.follow(first, recorder)) {
             assertThat(subscription).isNotNull();
             recorder.await(1);
@@ -189,8 +189,8 @@ public abstract class LogContract {
     void whoFollowsAnewGetsTheSameEntryAgain() {
         long first = log.append("a");
         log.append("b");
-        LogRecorder once = new LogRecorder();
-        LogRecorder again = new LogRecorder();
+        RecordingLogFollower once = new RecordingLogFollower();
+        RecordingLogFollower again = new RecordingLogFollower();
         try (Subscription subscription = log.follow(first, once)) {
             assertThat(subscription).isNotNull();
             once.await(2);
@@ -204,11 +204,11 @@ public abstract class LogContract {
 
     @Test
     void aClosedSubscriptionDeliversNothingMore() {
-        LogRecorder recorder = new LogRecorder();
+        RecordingLogFollower recorder = new RecordingLogFollower();
         long first = log.append("a");
         log.follow(first, recorder).close();
         int before = recorder.entries().size();
-        LogRecorder other = new LogRecorder();
+        RecordingLogFollower other = new RecordingLogFollower();
         long second = log.append("b");
         try (Subscription subscription = log.follow(second, other)) {
             assertThat(subscription).isNotNull();
@@ -233,7 +233,7 @@ public abstract class LogContract {
         long second = log.append("b");
         log.append("c");
         log.save(new Snapshot(second, "state"));
-        LogRecorder recorder = new LogRecorder();
+        RecordingLogFollower recorder = new RecordingLogFollower();
         try (Subscription subscription = log.follow(second, recorder)) {
             assertThat(subscription).isNotNull();
             recorder.await(2);
@@ -254,7 +254,7 @@ public abstract class LogContract {
         long first = log.append("a");
         log.save(new Snapshot(first, "state"));
         long second = log.append("b");
-        LogRecorder recorder = new LogRecorder();
+        RecordingLogFollower recorder = new RecordingLogFollower();
         try (Subscription subscription = log.follow(first + 1, recorder)) {
             assertThat(subscription).isNotNull();
             recorder.await(1);
@@ -265,7 +265,8 @@ public abstract class LogContract {
     @Test
     void anIndexOfBeforeTheLogIsRefused() {
         log.append("a");
-        assertThatThrownBy(() -> log.follow(0, new LogRecorder())).isInstanceOf(BackendUnavailableException.class);
+        assertThatThrownBy(() -> log.follow(0, new RecordingLogFollower()))
+                .isInstanceOf(BackendUnavailableException.class);
     }
 
     @Test
@@ -276,7 +277,7 @@ public abstract class LogContract {
     @Test
     void aClosedClientTellsItsFollowersAndRefuses() {
         LogBackend other = subject.open();
-        LogRecorder recorder = new LogRecorder();
+        RecordingLogFollower recorder = new RecordingLogFollower();
         Subscription subscription = other.follow(1, recorder);
         assertThat(subscription).isNotNull();
         other.close();

@@ -21,7 +21,7 @@ final class CommandDecoder {
             case ACQUIRE -> acquire(call.getAcquire());
             case WITHDRAW -> withdraw(call.getWithdraw());
             case RELEASE -> release(call.getRelease());
-            case LET_GO -> letGo(call.getLetGo());
+            case LET_GO -> releaseOne(call.getLetGo());
             case CONVERT -> convert(call.getConvert());
             case SETTLE -> settle(call.getSettle());
             case ATTACH -> attach(call.getAttach());
@@ -45,55 +45,59 @@ final class CommandDecoder {
     }
 
     private static Command acquire(Proto.Acquire command) {
-        RequestId request = ClaimCodec.request(command.getRequest());
+        RequestId request = CommonFieldCodec.request(command.getRequest());
         return new Command.Acquire(
                 request,
                 new LockName(command.getLock()),
-                ClaimCodec.claim(command.getClaim(), request.session()),
+                CommonFieldCodec.claim(command.getClaim(), request.session()),
                 command.getMayWait());
     }
 
     private static Command withdraw(Proto.Withdraw command) {
-        RequestId request = ClaimCodec.request(command.getRequest());
-        return new Command.Withdraw(request, ClaimCodec.id(command.getClaim(), request.session()));
+        RequestId request = CommonFieldCodec.request(command.getRequest());
+        return new Command.Withdraw(request, CommonFieldCodec.id(command.getClaim(), request.session()));
     }
 
     private static Command release(Proto.Release command) {
-        RequestId request = ClaimCodec.request(command.getRequest());
-        return new Command.Release(request, ClaimCodec.id(command.getClaim(), request.session()), command.getAtLeast());
+        RequestId request = CommonFieldCodec.request(command.getRequest());
+        return new Command.Release(
+                request, CommonFieldCodec.id(command.getClaim(), request.session()), command.getAtLeast());
     }
 
-    private static Command letGo(Proto.LetGo command) {
-        RequestId request = ClaimCodec.request(command.getRequest());
+    private static Command releaseOne(Proto.LetGo command) {
+        RequestId request = CommonFieldCodec.request(command.getRequest());
         return new Command.ReleaseOne(
-                request, ClaimCodec.id(command.getClaim(), request.session()), new LockName(command.getLock()));
+                request, CommonFieldCodec.id(command.getClaim(), request.session()), new LockName(command.getLock()));
     }
 
     private static Command convert(Proto.Convert command) {
-        RequestId request = ClaimCodec.request(command.getRequest());
+        RequestId request = CommonFieldCodec.request(command.getRequest());
         return new Command.Convert(
                 request,
-                ClaimCodec.id(command.getClaim(), request.session()),
-                ClaimCodec.mode(command.getMode()),
+                CommonFieldCodec.id(command.getClaim(), request.session()),
+                CommonFieldCodec.mode(command.getMode()),
                 command.getMayWait());
     }
 
     private static Command settle(Proto.Settle command) {
-        RequestId request = ClaimCodec.request(command.getRequest());
+        RequestId request = CommonFieldCodec.request(command.getRequest());
         Map<ClaimId, String> results = new TreeMap<>();
         for (Proto.Result result : command.getResultsList()) {
-            ClaimId claim = ClaimCodec.id(result.getClaim(), request.session());
+            ClaimId claim = CommonFieldCodec.id(result.getClaim(), request.session());
             if (results.put(claim, result.getText()) != null) {
                 throw new IllegalArgumentException("A claim is settled once. claim=" + claim);
             }
         }
-        return new Command.Settle(request, ClaimCodec.id(command.getClaim(), request.session()), results);
+        return new Command.Settle(request, CommonFieldCodec.id(command.getClaim(), request.session()), results);
     }
 
     private static Command attach(Proto.Attach command) {
-        RequestId request = ClaimCodec.request(command.getRequest());
+        RequestId request = CommonFieldCodec.request(command.getRequest());
         return new Command.Attach(
-                request, ClaimCodec.id(command.getClaim(), request.session()), command.getText(), command.getKeep());
+                request,
+                CommonFieldCodec.id(command.getClaim(), request.session()),
+                command.getText(),
+                command.getKeep());
     }
 
     private static Command breakHolds(Proto.BreakHolds command) {

@@ -46,7 +46,7 @@ final class CommandEncoder implements Command.Handler<Proto.Call.Builder> {
     }
 
     @Override
-    public Proto.Call.Builder lift(Command.RaiseTokens command) {
+    public Proto.Call.Builder raiseTokens(Command.RaiseTokens command) {
         return call;
     }
 
@@ -54,9 +54,9 @@ final class CommandEncoder implements Command.Handler<Proto.Call.Builder> {
     public Proto.Call.Builder acquire(Command.Acquire command) {
         RequestId request = command.request();
         return call.setAcquire(Proto.Acquire.newBuilder()
-                .setRequest(ClaimCodec.request(request))
+                .setRequest(CommonFieldCodec.request(request))
                 .setLock(command.lock().value())
-                .setClaim(ClaimCodec.claim(command.claim(), request.session()))
+                .setClaim(CommonFieldCodec.claim(command.claim(), request.session()))
                 .setMayWait(command.mayWait()));
     }
 
@@ -64,25 +64,25 @@ final class CommandEncoder implements Command.Handler<Proto.Call.Builder> {
     public Proto.Call.Builder withdraw(Command.Withdraw command) {
         RequestId request = command.request();
         return call.setWithdraw(Proto.Withdraw.newBuilder()
-                .setRequest(ClaimCodec.request(request))
-                .setClaim(ClaimCodec.id(command.claim(), request.session())));
+                .setRequest(CommonFieldCodec.request(request))
+                .setClaim(CommonFieldCodec.id(command.claim(), request.session())));
     }
 
     @Override
     public Proto.Call.Builder release(Command.Release command) {
         RequestId request = command.request();
         return call.setRelease(Proto.Release.newBuilder()
-                .setRequest(ClaimCodec.request(request))
-                .setClaim(ClaimCodec.id(command.claim(), request.session()))
+                .setRequest(CommonFieldCodec.request(request))
+                .setClaim(CommonFieldCodec.id(command.claim(), request.session()))
                 .setAtLeast(command.atLeast()));
     }
 
     @Override
-    public Proto.Call.Builder letGo(Command.ReleaseOne command) {
+    public Proto.Call.Builder releaseOne(Command.ReleaseOne command) {
         RequestId request = command.request();
         return call.setLetGo(Proto.LetGo.newBuilder()
-                .setRequest(ClaimCodec.request(request))
-                .setClaim(ClaimCodec.id(command.claim(), request.session()))
+                .setRequest(CommonFieldCodec.request(request))
+                .setClaim(CommonFieldCodec.id(command.claim(), request.session()))
                 .setLock(command.lock().value()));
     }
 
@@ -90,9 +90,9 @@ final class CommandEncoder implements Command.Handler<Proto.Call.Builder> {
     public Proto.Call.Builder convert(Command.Convert command) {
         RequestId request = command.request();
         return call.setConvert(Proto.Convert.newBuilder()
-                .setRequest(ClaimCodec.request(request))
-                .setClaim(ClaimCodec.id(command.claim(), request.session()))
-                .setMode(ClaimCodec.mode(command.mode()))
+                .setRequest(CommonFieldCodec.request(request))
+                .setClaim(CommonFieldCodec.id(command.claim(), request.session()))
+                .setMode(CommonFieldCodec.mode(command.mode()))
                 .setMayWait(command.mayWait()));
     }
 
@@ -100,11 +100,11 @@ final class CommandEncoder implements Command.Handler<Proto.Call.Builder> {
     public Proto.Call.Builder settle(Command.Settle command) {
         RequestId request = command.request();
         Proto.Settle.Builder settle = Proto.Settle.newBuilder()
-                .setRequest(ClaimCodec.request(request))
-                .setClaim(ClaimCodec.id(command.claim(), request.session()));
+                .setRequest(CommonFieldCodec.request(request))
+                .setClaim(CommonFieldCodec.id(command.claim(), request.session()));
         command.results()
                 .forEach((claim, text) -> settle.addResults(Proto.Result.newBuilder()
-                        .setClaim(ClaimCodec.id(claim, request.session()))
+                        .setClaim(CommonFieldCodec.id(claim, request.session()))
                         .setText(text)));
         return call.setSettle(settle);
     }
@@ -113,8 +113,8 @@ final class CommandEncoder implements Command.Handler<Proto.Call.Builder> {
     public Proto.Call.Builder attach(Command.Attach command) {
         RequestId request = command.request();
         return call.setAttach(Proto.Attach.newBuilder()
-                .setRequest(ClaimCodec.request(request))
-                .setClaim(ClaimCodec.id(command.claim(), request.session()))
+                .setRequest(CommonFieldCodec.request(request))
+                .setClaim(CommonFieldCodec.id(command.claim(), request.session()))
                 .setText(command.text())
                 .setKeep(command.keep()));
     }

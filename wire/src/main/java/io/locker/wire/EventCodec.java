@@ -13,26 +13,26 @@ final class EventCodec {
         if (event instanceof Event.Granted granted) {
             out.setGranted(Proto.Event.Granted.newBuilder()
                     .setLock(granted.lock().value())
-                    .setGrant(ClaimCodec.grant(granted.grant()))
+                    .setGrant(CommonFieldCodec.grant(granted.grant()))
                     .setWaiting(granted.waiting()));
         } else if (event instanceof Event.Converted converted) {
             out.setConverted(Proto.Event.Converted.newBuilder()
                     .setLock(converted.lock().value())
-                    .setGrant(ClaimCodec.grant(converted.grant())));
+                    .setGrant(CommonFieldCodec.grant(converted.grant())));
         } else if (event instanceof Event.Broken broken) {
             out.setBroken(Proto.Event.HoldBroken.newBuilder()
                     .setLock(broken.lock().value())
-                    .setClaim(ClaimCodec.id(broken.claim(), ClaimCodec.NOBODY))
+                    .setClaim(CommonFieldCodec.id(broken.claim(), CommonFieldCodec.NOBODY))
                     .setNote(ReplyCodec.broken(broken.note())));
         } else if (event instanceof Event.Settled settled) {
             out.setSettled(Proto.Event.Settled.newBuilder()
                     .setLock(settled.lock().value())
-                    .setClaim(ClaimCodec.id(settled.claim(), ClaimCodec.NOBODY))
+                    .setClaim(CommonFieldCodec.id(settled.claim(), CommonFieldCodec.NOBODY))
                     .setResult(settled.result()));
         } else if (event instanceof Event.Contended contended) {
             out.setContended(Proto.Event.Contended.newBuilder()
                     .setLock(contended.lock().value())
-                    .setClaim(ClaimCodec.id(contended.claim(), ClaimCodec.NOBODY)));
+                    .setClaim(CommonFieldCodec.id(contended.claim(), CommonFieldCodec.NOBODY)));
         } else if (event instanceof Event.SessionEnded ended) {
             out.setSessionEnded(Proto.Event.SessionEnded.newBuilder()
                     .setSession(ended.session())
@@ -48,30 +48,34 @@ final class EventCodec {
             case GRANTED -> {
                 Proto.Event.Granted granted = event.getGranted();
                 yield new Event.Granted(
-                        new LockName(granted.getLock()), ClaimCodec.grant(granted.getGrant()), granted.getWaiting());
+                        new LockName(granted.getLock()),
+                        CommonFieldCodec.grant(granted.getGrant()),
+                        granted.getWaiting());
             }
             case CONVERTED -> {
                 Proto.Event.Converted converted = event.getConverted();
-                yield new Event.Converted(new LockName(converted.getLock()), ClaimCodec.grant(converted.getGrant()));
+                yield new Event.Converted(
+                        new LockName(converted.getLock()), CommonFieldCodec.grant(converted.getGrant()));
             }
             case BROKEN -> {
                 Proto.Event.HoldBroken broken = event.getBroken();
                 yield new Event.Broken(
                         new LockName(broken.getLock()),
-                        ClaimCodec.id(broken.getClaim(), ClaimCodec.NOBODY),
+                        CommonFieldCodec.id(broken.getClaim(), CommonFieldCodec.NOBODY),
                         ReplyCodec.broken(broken.getNote()));
             }
             case SETTLED -> {
                 Proto.Event.Settled settled = event.getSettled();
                 yield new Event.Settled(
                         new LockName(settled.getLock()),
-                        ClaimCodec.id(settled.getClaim(), ClaimCodec.NOBODY),
+                        CommonFieldCodec.id(settled.getClaim(), CommonFieldCodec.NOBODY),
                         settled.getResult());
             }
             case CONTENDED -> {
                 Proto.Event.Contended contended = event.getContended();
                 yield new Event.Contended(
-                        new LockName(contended.getLock()), ClaimCodec.id(contended.getClaim(), ClaimCodec.NOBODY));
+                        new LockName(contended.getLock()),
+                        CommonFieldCodec.id(contended.getClaim(), CommonFieldCodec.NOBODY));
             }
             case SESSION_ENDED ->
                 new Event.SessionEnded(

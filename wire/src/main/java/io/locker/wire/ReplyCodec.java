@@ -31,7 +31,7 @@ final class ReplyCodec {
         if (reply instanceof Reply.Granted granted) {
             return Proto.Reply.newBuilder()
                     .setGranted(Proto.Reply.Granted.newBuilder()
-                            .setGrant(ClaimCodec.grant(granted.grant()))
+                            .setGrant(CommonFieldCodec.grant(granted.grant()))
                             .setNumber(granted.number()))
                     .build();
         }
@@ -44,7 +44,8 @@ final class ReplyCodec {
         }
         if (reply instanceof Reply.Converted converted) {
             return Proto.Reply.newBuilder()
-                    .setConverted(Proto.Reply.Converted.newBuilder().setGrant(ClaimCodec.grant(converted.grant())))
+                    .setConverted(
+                            Proto.Reply.Converted.newBuilder().setGrant(CommonFieldCodec.grant(converted.grant())))
                     .build();
         }
         return isPlain(reply) ? plain(reply) : seldom(reply);
@@ -94,7 +95,7 @@ final class ReplyCodec {
         for (Reply.DeadlockStep wait : deadlock.cycle()) {
             out.addCycle(Proto.Reply.Wait.newBuilder()
                     .setActor(wait.actor())
-                    .setClaim(ClaimCodec.id(wait.claim(), ClaimCodec.NOBODY))
+                    .setClaim(CommonFieldCodec.id(wait.claim(), CommonFieldCodec.NOBODY))
                     .setLock(wait.lock().value()));
         }
         return out.build();
@@ -116,7 +117,7 @@ final class ReplyCodec {
         return switch (reply.getKindCase()) {
             case GRANTED ->
                 new Reply.Granted(
-                        ClaimCodec.grant(reply.getGranted().getGrant()),
+                        CommonFieldCodec.grant(reply.getGranted().getGrant()),
                         reply.getGranted().getNumber());
             case QUEUED ->
                 new Reply.Queued(
@@ -129,7 +130,7 @@ final class ReplyCodec {
             case RELEASED -> Reply.RELEASED;
             case WITHDRAWN -> Reply.WITHDRAWN;
             case CONVERTED ->
-                new Reply.Converted(ClaimCodec.grant(reply.getConverted().getGrant()));
+                new Reply.Converted(CommonFieldCodec.grant(reply.getConverted().getGrant()));
             case BROKEN -> broken(reply.getBroken());
             case SETTLED -> new Reply.Settled(reply.getSettled().getResult());
             case DONE -> Reply.DONE;
@@ -143,7 +144,9 @@ final class ReplyCodec {
         List<Reply.DeadlockStep> cycle = new ArrayList<>(deadlock.getCycleCount());
         for (Proto.Reply.Wait wait : deadlock.getCycleList()) {
             cycle.add(new Reply.DeadlockStep(
-                    wait.getActor(), ClaimCodec.id(wait.getClaim(), ClaimCodec.NOBODY), new LockName(wait.getLock())));
+                    wait.getActor(),
+                    CommonFieldCodec.id(wait.getClaim(), CommonFieldCodec.NOBODY),
+                    new LockName(wait.getLock())));
         }
         return new Reply.Deadlock(cycle);
     }

@@ -26,14 +26,14 @@ public final class ServiceMessageCodec {
                     Proto.Replied.newBuilder().setId(replied.id()).setReply(ReplyCodec.write(replied.reply()));
             LockDetails lock = replied.lock();
             if (lock != null) {
-                inner.setLock(ClaimCodec.surroundings(lock));
+                inner.setLock(CommonFieldCodec.surroundings(lock));
             }
             out.setReplied(inner);
         } else if (word instanceof ServiceMessage.SessionEvent happened) {
             Proto.Happened.Builder inner = Proto.Happened.newBuilder().setEvent(EventCodec.write(happened.event()));
             LockDetails lock = happened.lock();
             if (lock != null) {
-                inner.setLock(ClaimCodec.surroundings(lock));
+                inner.setLock(CommonFieldCodec.surroundings(lock));
             }
             out.setHappened(inner);
         } else {
@@ -72,11 +72,11 @@ public final class ServiceMessageCodec {
     private static Proto.Standing standing(ClaimStatus standing) {
         Proto.Standing.Builder out = Proto.Standing.newBuilder()
                 .setLock(standing.lock().value())
-                .setClaim(ClaimCodec.id(standing.claim(), ClaimCodec.NOBODY))
+                .setClaim(CommonFieldCodec.id(standing.claim(), CommonFieldCodec.NOBODY))
                 .setReply(ReplyCodec.write(standing.reply()));
         LockDetails surroundings = standing.surroundings();
         if (surroundings != null) {
-            out.setSurroundings(ClaimCodec.surroundings(surroundings));
+            out.setSurroundings(CommonFieldCodec.surroundings(surroundings));
         }
         return out.build();
     }
@@ -95,13 +95,13 @@ public final class ServiceMessageCodec {
                 yield new ServiceMessage.CommandExecuted(
                         replied.getId(),
                         ReplyCodec.read(replied.getReply()),
-                        replied.hasLock() ? ClaimCodec.surroundings(replied.getLock()) : null);
+                        replied.hasLock() ? CommonFieldCodec.surroundings(replied.getLock()) : null);
             }
             case HAPPENED -> {
                 Proto.Happened happened = word.getHappened();
                 yield new ServiceMessage.SessionEvent(
                         EventCodec.read(happened.getEvent()),
-                        happened.hasLock() ? ClaimCodec.surroundings(happened.getLock()) : null);
+                        happened.hasLock() ? CommonFieldCodec.surroundings(happened.getLock()) : null);
             }
             case RESUMED -> resumed(word.getResumed());
             case LOOKED -> looked(word.getLooked());
@@ -116,9 +116,9 @@ public final class ServiceMessageCodec {
         for (Proto.Standing standing : resumed.getStandingsList()) {
             standings.add(new ClaimStatus(
                     new LockName(standing.getLock()),
-                    ClaimCodec.id(standing.getClaim(), ClaimCodec.NOBODY),
+                    CommonFieldCodec.id(standing.getClaim(), CommonFieldCodec.NOBODY),
                     ReplyCodec.read(standing.getReply()),
-                    standing.hasSurroundings() ? ClaimCodec.surroundings(standing.getSurroundings()) : null));
+                    standing.hasSurroundings() ? CommonFieldCodec.surroundings(standing.getSurroundings()) : null));
         }
         return new ServiceMessage.SessionResumed(resumed.getId(), resumed.getAlive(), standings);
     }

@@ -84,13 +84,13 @@ final class EtcdClient implements AutoCloseable {
             throw new BackendUnavailableException("No answer came from etcd in time. address=" + address, null);
         }
         int members = address.endpoints().size();
-        long patience = idempotent ? FIRST_ATTEMPT : timeout.toNanos() / 2;
+        long attemptTimeout = idempotent ? FIRST_ATTEMPT : timeout.toNanos() / 2;
         for (int attempt = 1; ; attempt++) {
             int index = member.get();
             String usedToken = token;
             long start = time.nanos();
             try {
-                long until = hasSeveralMembers() ? start + Math.min(patience, deadline - start) : deadline;
+                long until = hasSeveralMembers() ? start + Math.min(attemptTimeout, deadline - start) : deadline;
                 return transport.post(
                         EtcdHttpTransport.request(
                                 address.endpoints().get(index), path, json, path.equals(AUTHENTICATE) ? "" : usedToken),
@@ -108,7 +108,7 @@ final class EtcdClient implements AutoCloseable {
                 if (deadline - time.nanos() < Math.min(2 * PAUSE, timeout.toNanos() / 2)) {
                     throw e;
                 }
-                patience = Math.max(patience, 2 * (time.nanos() - start));
+                attemptTimeout = Math.max(attemptTimeout, 2 * (time.nanos() - start));
             }
         }
     }

@@ -18,11 +18,11 @@ final class KafkaBackend implements PartitionedLog {
     /** What a log promises. */
     static final Capabilities CAPABILITIES = Capabilities.ofMachine(Set.of(Capability.STORE_TIME, Capability.DURABLE));
 
-    private final KafkaConnection shared;
+    private final KafkaSharedClients shared;
     private final List<KafkaLog> logs;
     private final AtomicInteger open;
 
-    private KafkaBackend(KafkaConnection shared, ExistingTopics found) {
+    private KafkaBackend(KafkaSharedClients shared, ExistingTopics found) {
         this.shared = shared;
         open = new AtomicInteger(found.partitions());
         logs = IntStream.range(0, found.partitions())
@@ -31,7 +31,7 @@ final class KafkaBackend implements PartitionedLog {
     }
 
     static KafkaBackend open(KafkaAddress address, Duration timeout, TimeSource time) {
-        KafkaConnection shared = KafkaConnection.connect(address, timeout, time);
+        KafkaSharedClients shared = KafkaSharedClients.connect(address, timeout, time);
         try {
             shared.appender().begin();
             ExistingTopics found = shared.topics().open();

@@ -57,7 +57,7 @@ final class KafkaLog implements LogBackend {
      * @param partition which one
      * @param atClose told once, when it is closed
      */
-    KafkaLog(KafkaConnection shared, ExistingTopics found, int partition, Runnable atClose) {
+    KafkaLog(KafkaSharedClients shared, ExistingTopics found, int partition, Runnable atClose) {
         clients = shared.clients();
         appender = shared.appender();
         topics = shared.topics();

@@ -45,7 +45,7 @@ final class KafkaSnapshots {
     private final TopicPartition topicPartition;
     private boolean toldAboutDeleting;
 
-    KafkaSnapshots(KafkaConnection shared, int partition) {
+    KafkaSnapshots(KafkaSharedClients shared, int partition) {
         clients = shared.clients();
         appender = shared.appender();
         address = shared.address();

@@ -10,7 +10,7 @@ import io.locker.api.LockException;
 import io.locker.spi.BackendUri;
 import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
-import io.locker.testkit.LogRecorder;
+import io.locker.testkit.RecordingLogFollower;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -111,7 +111,7 @@ final class KafkaClusterTest {
         try (Locker one = client();
                 Locker other = client();
                 LogBackend log = testTopic.open();
-                LogRecorder heard = LogRecorder.of(log, 1)) {
+                RecordingLogFollower heard = RecordingLogFollower.of(log, 1)) {
             Hold hold = one.lock("a").acquire();
 
             BROKERS.get(1).kill();

@@ -9,7 +9,7 @@ import io.locker.spi.Capabilities;
 import io.locker.spi.LogBackend;
 import io.locker.spi.PartitionedLog;
 import io.locker.testkit.Await;
-import io.locker.testkit.LogRecorder;
+import io.locker.testkit.RecordingLogFollower;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +98,7 @@ final class KafkaDuplicateEntryTest {
         try (Locker one = Locker.open(testTopic.address(), OPTIONS);
                 Locker other = Locker.open(testTopic.address(), OPTIONS);
                 LogBackend log = testTopic.open();
-                LogRecorder heard = LogRecorder.of(log, 1)) {
+                RecordingLogFollower heard = RecordingLogFollower.of(log, 1)) {
             Hold hold = one.lock("a").acquire();
             hold.release();
             log.append("locker-log 1 test 1");

@@ -21,7 +21,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.Demand;
 import io.locker.testkit.Await;
-import io.locker.testkit.LogRecorder;
+import io.locker.testkit.RecordingLogFollower;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +88,7 @@ final class KafkaLateJoinTest {
 
     private static boolean hasForgotten(LogBackend log) {
         try {
-            LogRecorder.of(log, 1).close();
+            RecordingLogFollower.of(log, 1).close();
             return false;
         } catch (BackendUnavailableException forgotten) {
             return true;
@@ -137,7 +137,7 @@ final class KafkaLateJoinTest {
 
     /** Appends what a busy client would, without waiting for anything. */
     private static void pump(KafkaTestTopic testTopic, int records) {
-        KafkaConnection shared = KafkaConnection.connect(
+        KafkaSharedClients shared = KafkaSharedClients.connect(
                 KafkaAddress.of(BackendUri.parse(testTopic.address())), LEASE, TimeSource.system());
         ExistingTopics found = shared.topics().open();
         TopicPartition partition = new TopicPartition(testTopic.topic(), 0);

@@ -11,7 +11,7 @@ import io.locker.api.LockException;
 import io.locker.api.Loss;
 import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
-import io.locker.testkit.LogRecorder;
+import io.locker.testkit.RecordingLogFollower;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -103,7 +103,7 @@ final class KafkaOutageTest {
                 old.append("a");
                 delete(testTopic);
                 try (LogBackend young = testTopic.open();
-                        LogRecorder heard = LogRecorder.of(young, 1)) {
+                        RecordingLogFollower heard = RecordingLogFollower.of(young, 1)) {
                     assertThat(old.madeAt()).isNotEqualTo(young.madeAt());
                     Await.until("the old client reaches the new topic", () -> append(old, "late"));
                     young.append("b");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Snapshot;
-import io.locker.testkit.LogRecorder;
+import io.locker.testkit.RecordingLogFollower;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.TestServers;
 import java.util.Map;
@@ -40,10 +40,10 @@ final class KafkaSnapshotsTest {
             long second = log.append("b");
             log.save(new Snapshot(second, "state"));
 
-            assertThatThrownBy(() -> LogRecorder.of(log, second - 1))
+            assertThatThrownBy(() -> RecordingLogFollower.of(log, second - 1))
                     .isInstanceOf(BackendUnavailableException.class)
                     .hasMessageContaining("first=" + second);
-            try (LogRecorder heard = LogRecorder.of(other, second)) {
+            try (RecordingLogFollower heard = RecordingLogFollower.of(other, second)) {
                 heard.await(1);
                 assertThat(heard.texts()).containsExactly("b");
             }
@@ -59,7 +59,7 @@ final class KafkaSnapshotsTest {
             long second = log.append("b");
             log.save(new Snapshot(second, "state"));
 
-            try (LogRecorder heard = LogRecorder.of(log, first)) {
+            try (RecordingLogFollower heard = RecordingLogFollower.of(log, first)) {
                 heard.await(2);
                 assertThat(heard.texts()).containsExactly("a", "b");
             }

@@ -14,10 +14,10 @@ import java.io.IOException;
 /** Locker's accounts at the NIS master: read from the map {@code passwd.byname}, and changed through yppasswdd. */
 final class NisAccountClient implements AutoCloseable {
     private final NisAddress address;
-    private final SharedSecret secret;
+    private final AccountPasswordDeriver secret;
     private final YpClient ypserv;
 
-    NisAccountClient(NisAddress address, SharedSecret secret) {
+    NisAccountClient(NisAddress address, AccountPasswordDeriver secret) {
         this.address = address;
         this.secret = secret;
         ypserv = new YpClient(address);

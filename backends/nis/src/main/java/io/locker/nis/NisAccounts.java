@@ -39,7 +39,7 @@ public final class NisAccounts {
         if (id < 1 || id > GREATEST_ID) {
             throw new IllegalArgumentException("A user id lies between 1 and " + GREATEST_ID + ". id=" + id);
         }
-        SharedSecret secret = SharedSecret.read(secretFile);
+        AccountPasswordDeriver secret = AccountPasswordDeriver.read(secretFile);
         String empty = new GecosBucket(ChronoUnit.MICROS.between(Instant.EPOCH, now), Map.of()).encode();
         List<PasswdEntry> entries = new ArrayList<>(List.of(new PasswdEntry(HEADER, id, id, header(secret))));
         Stream.concat(forLocks(), IntStream.range(0, FOR_SESSIONS).mapToObj(NisAccounts::sessionAccount))
@@ -49,7 +49,7 @@ public final class NisAccounts {
                 .toList();
     }
 
-    static String header(SharedSecret secret) {
+    static String header(AccountPasswordDeriver secret) {
         return "Locker format 1 secret " + secret.fingerprint();
     }
 

@@ -10,7 +10,7 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.api.Release;
 import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
-import io.locker.testkit.LogRecorder;
+import io.locker.testkit.RecordingLogFollower;
 import io.locker.testkit.server.RabbitLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -79,7 +79,7 @@ final class RabbitClusterTest {
                 LogBackend log = RabbitTestStream.open(from(2), Duration.ofSeconds(10))) {
             // The leader of a stream is at the node at which it was made: the first.
             Hold hold = alice.lock("orders/42").acquire(within(Await.SOON).lease(LEASE));
-            LogRecorder before = new LogRecorder();
+            RecordingLogFollower before = new RecordingLogFollower();
             log.follow(1, before);
             long last = log.append("locker-log 1 looks 1");
             Await.until("all is read", () -> before.entries().stream().anyMatch(entry -> entry.index() == last));
@@ -90,7 +90,7 @@ final class RabbitClusterTest {
             Await.until(Duration.ofMinutes(1), "the stream takes entries again", () -> works(log));
             long again = System.nanoTime() - killed;
             reporter.publishEntry(Map.of("withoutLeaderMillis", Long.toString(again / 1_000_000)));
-            LogRecorder after = new LogRecorder();
+            RecordingLogFollower after = new RecordingLogFollower();
             log.follow(1, after);
             after.await(before.entries().size());
             assertThat(after.entries().subList(0, before.entries().size())).isEqualTo(before.entries());

@@ -12,7 +12,7 @@ import io.locker.api.Release;
 import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Snapshot;
 import io.locker.testkit.Await;
-import io.locker.testkit.LogRecorder;
+import io.locker.testkit.RecordingLogFollower;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.RabbitLaunchConfig;
 import io.locker.testkit.server.TestServer;
@@ -176,7 +176,7 @@ final class RabbitFailureTest {
     @Tag("slow")
     void nothingThatWasAppendedIsLostWhenTheBrokerIsKilled() {
         try (LogBackend log = testStream.open()) {
-            LogRecorder before = new LogRecorder();
+            RecordingLogFollower before = new RecordingLogFollower();
             long made = log.madeAt();
             long first = log.append("0");
             log.follow(first, before);
@@ -191,7 +191,7 @@ final class RabbitFailureTest {
             assertThatThrownBy(() -> log.append("lost")).isInstanceOf(BackendUnavailableException.class);
             server().restart();
             Await.until("the log is there again", () -> works(log));
-            LogRecorder after = new LogRecorder();
+            RecordingLogFollower after = new RecordingLogFollower();
             log.follow(first, after);
             after.await(501);
 
@@ -229,7 +229,7 @@ final class RabbitFailureTest {
     void aConnectionCutAfterSendingLeavesTheOutcomeOpen() throws Exception {
         try (FaultProxy proxy = new FaultProxy(server().port());
                 LogBackend log = RabbitTestStream.open(at(proxy.port()), Duration.ofSeconds(20))) {
-            LogRecorder recorder = new LogRecorder();
+            RecordingLogFollower recorder = new RecordingLogFollower();
             long first = log.append("a");
             log.follow(first, recorder);
             recorder.await(1);
@@ -248,7 +248,7 @@ final class RabbitFailureTest {
 
     private List<String> texts(long first) {
         try (LogBackend log = testStream.open()) {
-            LogRecorder recorder = new LogRecorder();
+            RecordingLogFollower recorder = new RecordingLogFollower();
             long end = log.append("end");
             log.follow(first, recorder);
             Await.until("all is read", () -> recorder.entries().stream().anyMatch(entry -> entry.index() == end));
@@ -260,9 +260,9 @@ final class RabbitFailureTest {
     void manyDeliveriesThatBeginAndEndHarmNoOther() {
         try (LogBackend log = RabbitTestStream.open(testStream.uri(), Duration.ofSeconds(30))) {
             long first = log.append("0");
-            LogRecorder stays = new LogRecorder();
+            RecordingLogFollower stays = new RecordingLogFollower();
             for (int i = 1; i <= 50; i++) {
-                LogRecorder recorder = new LogRecorder();
+                RecordingLogFollower recorder = new RecordingLogFollower();
                 LogBackend.Subscription subscription = log.follow(first, recorder);
                 recorder.await(1);
                 subscription.close();
@@ -290,7 +290,7 @@ final class RabbitFailureTest {
     void aStreamThatIsMadeAnewIsAnotherLog() {
         try (LogBackend log = testStream.open()) {
             long made = log.madeAt();
-            LogRecorder recorder = new LogRecorder();
+            RecordingLogFollower recorder = new RecordingLogFollower();
             long first = log.append("a");
             log.follow(first, recorder);
             recorder.await(1);
@@ -331,7 +331,7 @@ final class RabbitFailureTest {
     void aConnectionThatIsLostIsToldAndOnlyWeMakeAnotherOne() throws Exception {
         try (FaultProxy proxy = new FaultProxy(server().port());
                 LogBackend log = RabbitTestStream.open(at(proxy.port()), Duration.ofSeconds(20))) {
-            LogRecorder recorder = new LogRecorder();
+            RecordingLogFollower recorder = new RecordingLogFollower();
             long first = log.append("a");
             log.follow(first, recorder);
             recorder.await(1);
@@ -344,7 +344,7 @@ final class RabbitFailureTest {
             long second = log.append("b");
             assertThat(proxy.connections()).isEqualTo(2);
             assertThat(recorder.texts()).as("the end was told").containsExactly("a");
-            LogRecorder anew = new LogRecorder();
+            RecordingLogFollower anew = new RecordingLogFollower();
             log.follow(first, anew);
             anew.await(2);
             assertThat(anew.entries().get(1).index()).isEqualTo(second);

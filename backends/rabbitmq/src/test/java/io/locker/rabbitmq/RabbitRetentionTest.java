@@ -14,7 +14,7 @@ import io.locker.rabbitmq.RabbitMessage.Kind;
 import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Snapshot;
 import io.locker.testkit.Await;
-import io.locker.testkit.LogRecorder;
+import io.locker.testkit.RecordingLogFollower;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeoutException;
@@ -65,7 +65,7 @@ final class RabbitRetentionTest {
             fill(made);
             long last = log.append("last");
 
-            LogRecorder late = new LogRecorder();
+            RecordingLogFollower late = new RecordingLogFollower();
             log.follow(1, late);
             late.awaitEnd();
             assertThat(late.ends().get(0))
@@ -108,7 +108,7 @@ final class RabbitRetentionTest {
                 testStream.operate(channel -> fill(channel, entry, 100));
                 stays.lock("other").acquire(within(Await.SOON)).close();
             }
-            LogRecorder late = new LogRecorder();
+            RecordingLogFollower late = new RecordingLogFollower();
             log.follow(1, late);
             late.awaitEnd();
 
@@ -123,8 +123,8 @@ final class RabbitRetentionTest {
     @Test
     void nothingIsMissedBetweenTwoFilesOfTheStream() {
         try (LogBackend log = open()) {
-            LogRecorder early = new LogRecorder();
-            LogRecorder late = new LogRecorder();
+            RecordingLogFollower early = new RecordingLogFollower();
+            RecordingLogFollower late = new RecordingLogFollower();
             long first = log.append("first");
             log.follow(first, early);
             for (int i = 0; i < TWO_FILES; i++) {

@@ -12,7 +12,7 @@ import io.locker.api.Hold;
 import io.locker.rabbitmq.RabbitMessage.Kind;
 import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
-import io.locker.testkit.LogRecorder;
+import io.locker.testkit.RecordingLogFollower;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +46,7 @@ final class RabbitSharedStreamTest {
 
     /** All that participants have asked for until now, as it lies in the stream. */
     private List<String> entries(LogBackend log) {
-        LogRecorder recorder = new LogRecorder();
+        RecordingLogFollower recorder = new RecordingLogFollower();
         long end = log.append("locker-log 1 looks 1");
         try (LogBackend.Subscription following = log.follow(1, recorder)) {
             assertThat(following).isNotNull();

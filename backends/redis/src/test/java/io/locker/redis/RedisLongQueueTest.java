@@ -2,7 +2,7 @@ package io.locker.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.QueueTraffic;
+import io.locker.testkit.QueueTrafficBytes;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
@@ -18,7 +18,7 @@ final class RedisLongQueueTest {
                 FaultProxy proxy = new FaultProxy(server.port())) {
             String address = server.url().replace(":" + server.port(), ":" + proxy.port());
 
-            QueueTraffic traffic = QueueTraffic.measure(proxy, address, 300);
+            QueueTrafficBytes traffic = QueueTrafficBytes.measure(proxy, address, 300);
 
             assertThat(List.of(traffic.arrival(), traffic.handOver(), traffic.poll()))
                     .allSatisfy(bytes -> assertThat(bytes).isLessThan(traffic.firstLook() / 2));

@@ -81,11 +81,11 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     /**
      * Opens the stream. Done when the node has bidden welcome; fails with what the library says.
      *
-     * @param patience how long the node may hold us while it does not know who serves
+     * @param maxWait how long the node may hold us while it does not know who serves
      */
-    CompletableFuture<Proto.Welcome> open(Duration patience) {
+    CompletableFuture<Proto.Welcome> open(Duration maxWait) {
         Metadata headers = new Metadata();
-        headers.put(GrpcMetadataKeys.PATIENCE, Long.toString(patience.toMillis()));
+        headers.put(GrpcMetadataKeys.PATIENCE, Long.toString(maxWait.toMillis()));
         String token = around.token().text();
         if (token != null) {
             headers.put(GrpcMetadataKeys.AUTHORIZATION, "Bearer " + token);

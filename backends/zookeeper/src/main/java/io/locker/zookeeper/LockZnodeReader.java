@@ -53,7 +53,7 @@ final class LockZnodeReader {
      * @param commit with the {@link #reads} of this lock, or with none
      * @param posted the requests that the commit created
      */
-    LockZnode readAfter(ZooKeeperTransactions.Commit commit, String path, List<InboxEntry> posted, long deadline) {
+    LockZnode readAfter(ZooKeeperTxnBatcher.Commit commit, String path, List<InboxEntry> posted, long deadline) {
         List<OpResult> found = commit.reads().isEmpty() ? connection.read(reads(path), deadline) : commit.reads();
         while (true) {
             if (!(found.get(0) instanceof OpResult.GetDataResult data)

@@ -44,7 +44,7 @@ final class ZooKeeperBackend implements StoreBackend {
     private final TimeSource time;
     private final ZnodeLayout layout;
     private final ZooKeeperConnection connection;
-    private final ZooKeeperTransactions transactions;
+    private final ZooKeeperTxnBatcher transactions;
     private final ZooKeeperStore store;
     private final ZooKeeperSessions sessions;
     private final ExecutorService background = Executors.newSingleThreadExecutor(task -> {
@@ -58,7 +58,7 @@ final class ZooKeeperBackend implements StoreBackend {
         this.time = time;
         layout = ZnodeLayout.of(address);
         connection = new ZooKeeperConnection(address, timeout, time);
-        transactions = new ZooKeeperTransactions(connection, layout);
+        transactions = new ZooKeeperTxnBatcher(connection, layout);
         ZooKeeperWakeUps wakeUps = new ZooKeeperWakeUps(connection, layout, this::inBackground);
         store = new ZooKeeperStore(transactions, layout, new LockZnodeReader(connection), wakeUps);
         sessions = new ZooKeeperSessions(connection, transactions, layout, wakeUps);
@@ -153,7 +153,7 @@ final class ZooKeeperBackend implements StoreBackend {
     @Override
     public List<LockName> names(String prefix, String after, int limit) {
         long deadline = connection.deadline();
-        ZooKeeperTransactions.Commit unused = transactions.barrier(deadline);
+        ZooKeeperTxnBatcher.Commit unused = transactions.barrier(deadline);
         Comparator<String> byCodePoints = Comparator.comparing(text -> text.getBytes(UTF_8), Arrays::compareUnsigned);
         return connection.children(layout.locks(), deadline).stream()
                 .flatMap(znode -> ZnodeLayout.decode(znode).stream())

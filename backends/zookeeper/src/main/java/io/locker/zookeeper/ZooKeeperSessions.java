@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.spi.StoreSessions;
-import io.locker.zookeeper.ZooKeeperTransactions.Commit;
+import io.locker.zookeeper.ZooKeeperTxnBatcher.Commit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -33,14 +33,14 @@ final class ZooKeeperSessions implements StoreSessions {
     private static final int SWEPT_AT_ONCE = 100;
 
     private final ZooKeeperConnection connection;
-    private final ZooKeeperTransactions transactions;
+    private final ZooKeeperTxnBatcher transactions;
     private final ZnodeLayout layout;
     private final ZooKeeperWakeUps wakeUps;
     private final Map<String, Op> heartbeats = new ConcurrentHashMap<>();
 
     ZooKeeperSessions(
             ZooKeeperConnection connection,
-            ZooKeeperTransactions transactions,
+            ZooKeeperTxnBatcher transactions,
             ZnodeLayout layout,
             ZooKeeperWakeUps wakeUps) {
         this.connection = connection;

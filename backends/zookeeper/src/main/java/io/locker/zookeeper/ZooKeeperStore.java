@@ -10,7 +10,7 @@ import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
-import io.locker.zookeeper.ZooKeeperTransactions.Commit;
+import io.locker.zookeeper.ZooKeeperTxnBatcher.Commit;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads, posts to and swaps the records of locks. Each is a {@link LockZnode}. */
 final class ZooKeeperStore {
-    private final ZooKeeperTransactions transactions;
+    private final ZooKeeperTxnBatcher transactions;
     private final ZnodeLayout layout;
     private final LockZnodeReader reader;
     private final ZooKeeperWakeUps wakeUps;
 
     ZooKeeperStore(
-            ZooKeeperTransactions transactions, ZnodeLayout layout, LockZnodeReader reader, ZooKeeperWakeUps wakeUps) {
+            ZooKeeperTxnBatcher transactions, ZnodeLayout layout, LockZnodeReader reader, ZooKeeperWakeUps wakeUps) {
         this.transactions = transactions;
         this.layout = layout;
         this.reader = reader;

@@ -51,7 +51,7 @@ final class ZooKeeperWakeUps {
                     layout.createEmpty(path),
                     Op.delete(path, ZnodeLayout.ANY_VERSION),
                     Op.delete(parent, ZnodeLayout.ANY_VERSION));
-            bytes += ZooKeeperTransactions.bytes(wakeUp);
+            bytes += ZooKeeperTxnBatcher.bytes(wakeUp);
             if (bytes > MAX_BYTES) {
                 break;
             }

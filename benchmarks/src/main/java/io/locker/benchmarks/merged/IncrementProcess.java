@@ -73,7 +73,7 @@ final class IncrementProcess {
                 Duration time = Duration.ofMillis(Long.parseLong(words[2]));
                 System.out.println(
                         words[0].equals("flight")
-                                ? FlightCallers.ask(locker, pool, threads, time)
+                                ? SingleFlightCallers.ask(locker, pool, threads, time)
                                 : add(words[0].equals("merged") ? merged : locked, pool, threads, time));
             }
         } finally {

@@ -46,7 +46,7 @@ public enum ComparedClientKind {
     public ComparedLockClient open(String address) throws Exception {
         return switch (this) {
             case LOCKER_API, LOCKER_ON_ETCD, LOCKER_ON_ZOOKEEPER -> LockerLocks.open(service.title() + "://" + address);
-            case LOCKER_FUTURES -> LockerFutures.open(address);
+            case LOCKER_FUTURES -> LockerAsyncLocks.open(address);
             case LOCKER_LINE -> LockerProtocolLocks.open(address);
             case ETCD_LOCK -> new EtcdLocks(EtcdLease.open(address));
             case ETCD_KEY -> new EtcdKeyLocks(EtcdLease.open(address));

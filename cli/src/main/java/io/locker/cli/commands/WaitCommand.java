@@ -38,16 +38,16 @@ final class WaitCommand implements Callable<Integer> {
         String checked = LockNames.checked(name);
         Duration longest = timeout == null ? null : Durations.parse("--timeout", timeout);
         long start = System.nanoTime();
-        RetryDeadline patience = new RetryDeadline(longest, false);
-        try (Locker locker = patience.retryUntilDeadline(where::open, WaitCommand::pauseUntil)) {
+        RetryDeadline retryDeadline = new RetryDeadline(longest, false);
+        try (Locker locker = retryDeadline.retryUntilDeadline(where::open, WaitCommand::pauseUntil)) {
             DistributedLock lock = locker.lock(checked);
-            LockInfo info = patience.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
+            LockInfo info = retryDeadline.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
             while (!info.isFree() && !isKeptUnused(lock, info)) {
                 if (longest != null && System.nanoTime() - start >= longest.toNanos()) {
                     throw new CommandException(ExitCode.BUSY, "The lock is still held. " + info.explain());
                 }
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-                info = patience.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
+                info = retryDeadline.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
             }
         }
         return ExitCode.OK;

@@ -37,7 +37,7 @@ public final class Demo {
             out.println(EventCaptions.TITLE + ". Each of them is a process.\n");
             screen = Terminal.canColour() && Terminal.width() >= TerminalLanes.WIDTH
                     ? new TerminalLanes(out)
-                    : new PlainLines(out);
+                    : new PlainTextEventDisplay(out);
         }
     }
 

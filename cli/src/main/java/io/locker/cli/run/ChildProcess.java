@@ -36,11 +36,11 @@ final class ChildProcess {
      *
      * @param words the command, prepared
      * @param mark what it is told of the lock
-     * @param happenings where its end is put
+     * @param events where its end is put
      * @return the running command
      * @throws CommandException if the system cannot start it
      */
-    static ChildProcess start(List<String> words, GrantEnvironment mark, Queue<RunEvent> happenings) {
+    static ChildProcess start(List<String> words, GrantEnvironment mark, Queue<RunEvent> events) {
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectInput(Redirect.INHERIT)
                 .redirectOutput(Redirect.INHERIT)
@@ -49,7 +49,7 @@ final class ChildProcess {
         try {
             Process process = builder.start();
             CompletableFuture<Void> unused =
-                    process.onExit().thenAccept(ended -> happenings.add(new Ended(ended.exitValue())));
+                    process.onExit().thenAccept(ended -> events.add(new Ended(ended.exitValue())));
             return new ChildProcess(process, new ProcessTree(process.toHandle(), mark));
         } catch (IOException e) {
             throw new CommandException(

@@ -38,16 +38,16 @@ final class ChildSupervisor {
     private static final Map<Integer, String> ENDING = Map.of(1, "HUP", 2, "INT", 3, "QUIT", 15, "TERM");
 
     private final Hold hold;
-    private final BlockingQueue<RunEvent> happenings;
+    private final BlockingQueue<RunEvent> events;
     private final Duration killAfter;
-    private final LeaseTimes times;
+    private final TerminationSchedule times;
     private long started;
 
-    ChildSupervisor(Hold hold, RunOptions options, BlockingQueue<RunEvent> happenings) {
+    ChildSupervisor(Hold hold, RunOptions options, BlockingQueue<RunEvent> events) {
         this.hold = hold;
-        this.happenings = happenings;
+        this.events = events;
         this.killAfter = options.care().killAfter();
-        this.times = new LeaseTimes(options.claim().lease(), killAfter);
+        this.times = new TerminationSchedule(options.claim().lease(), killAfter);
     }
 
     /**
@@ -59,10 +59,10 @@ final class ChildSupervisor {
      * @throws InterruptedException if interrupted; the command was ended
      */
     int run(List<String> command, GrantEnvironment mark) throws InterruptedException {
-        CompletableFuture<Void> unused = hold.lost().thenAccept(loss -> happenings.add(new Lost(loss)));
-        hold.onDanger(times.danger(), () -> happenings.add(new InDanger()));
+        CompletableFuture<Void> unused = hold.lost().thenAccept(loss -> events.add(new Lost(loss)));
+        hold.onDanger(times.danger(), () -> events.add(new InDanger()));
         started = System.nanoTime();
-        ChildProcess child = ChildProcess.start(command, mark, happenings);
+        ChildProcess child = ChildProcess.start(command, mark, events);
         boolean attended = false;
         try (GroupSignalDetector witness = GroupSignalDetector.start()) {
             int code = attend(child, witness);
@@ -76,10 +76,10 @@ final class ChildSupervisor {
     }
 
     private int attend(ChildProcess child, GroupSignalDetector witness) throws InterruptedException {
-        RunEvent next = happenings.poll(QUIT_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        RunEvent next = events.poll(QUIT_DELAY_MILLIS, TimeUnit.MILLISECONDS);
         if (next == null) {
-            QuitSignalListener.begin(happenings);
-            next = happenings.take();
+            QuitSignalListener.begin(events);
+            next = events.take();
         }
         while (true) {
             if (next instanceof Ended ended) {
@@ -91,7 +91,7 @@ final class ChildSupervisor {
             } else if (next instanceof Signalled signal) {
                 pass(child, witness, signal);
             }
-            next = happenings.take();
+            next = events.take();
         }
     }
 
@@ -137,7 +137,8 @@ final class ChildSupervisor {
         Terminal.say("The lease cannot be renewed; the command is being ended before the lease is. name=" + hold.name()
                 + " token=" + hold.token() + " left=" + Durations.describe(left));
         new ProcessTreeTerminator(child.tree())
-                .end(LeaseTimes.greatest(LeaseTimes.least(killAfter, left.minus(times.margin())), Duration.ZERO));
+                .end(TerminationSchedule.greatest(
+                        TerminationSchedule.least(killAfter, left.minus(times.margin())), Duration.ZERO));
         return ExitCode.LOCK_LOST;
     }
 

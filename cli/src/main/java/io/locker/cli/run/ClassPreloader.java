@@ -28,17 +28,17 @@ final class ClassPreloader<T> {
 
     /** Begins on a thread of its own. Nobody waits for the lock in memory, and nothing depends on it. */
     static <T> ClassPreloader<T> after(Supplier<T> preparation) {
-        ClassPreloader<T> rehearsal = new ClassPreloader<>();
+        ClassPreloader<T> preloader = new ClassPreloader<>();
         Thread thread = new Thread(
                 () -> {
-                    rehearsal.prepare(preparation);
+                    preloader.prepare(preparation);
                     loadWhatDriversNeed();
                     takeALock();
                 },
                 "locker-rehearsal");
         thread.setDaemon(true);
         thread.start();
-        return rehearsal;
+        return preloader;
     }
 
     private void prepare(Supplier<T> preparation) {

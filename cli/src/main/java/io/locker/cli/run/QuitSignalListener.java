@@ -24,16 +24,16 @@ final class QuitSignalListener {
     private static final String CENSUS = "Heap Inspection Initiated GC";
     private static final int SIGQUIT = 3;
 
-    private final Queue<RunEvent> happenings;
+    private final Queue<RunEvent> events;
 
-    private QuitSignalListener(Queue<RunEvent> happenings) {
-        this.happenings = happenings;
+    private QuitSignalListener(Queue<RunEvent> events) {
+        this.events = events;
     }
 
     /** Begins to listen, if the launcher has prepared the JVM for it. */
-    static void begin(Queue<RunEvent> happenings) {
+    static void begin(Queue<RunEvent> events) {
         if (Boolean.getBoolean("locker.quit")) {
-            Thread thread = new Thread(new QuitSignalListener(happenings)::listen, "locker-quit");
+            Thread thread = new Thread(new QuitSignalListener(events)::listen, "locker-quit");
             thread.setDaemon(true);
             thread.start();
         }
@@ -50,7 +50,7 @@ final class QuitSignalListener {
     private void collected(Notification notification) {
         if (notification.getUserData() instanceof CompositeData data
                 && GarbageCollectionNotificationInfo.from(data).getGcCause().equals(CENSUS)) {
-            happenings.add(new Signalled("QUIT", SIGQUIT, System.nanoTime()));
+            events.add(new Signalled("QUIT", SIGQUIT, System.nanoTime()));
         }
     }
 }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** {@code locker run}: takes a lock, runs a command under it, and ends with the command's exit code. */
 public final class RunCommand {
     private final RunOptions options;
-    private final BlockingQueue<RunEvent> happenings = new LinkedBlockingQueue<>();
+    private final BlockingQueue<RunEvent> events = new LinkedBlockingQueue<>();
 
     private RunCommand(RunOptions options) {
         this.options = options;
@@ -42,23 +42,23 @@ public final class RunCommand {
     private int run() throws InterruptedException {
         Executables executables = new Executables();
         executables.check(options.command().get(0));
-        ClassPreloader<List<String>> rehearsal =
+        ClassPreloader<List<String>> preloader =
                 ClassPreloader.after(() -> ChildCommandBuilder.prepare(options, executables));
-        Signals signals = Signals.startListening(happenings);
-        RetryDeadline patience =
+        SignalListener signals = SignalListener.startListening(events);
+        RetryDeadline retryDeadline =
                 new RetryDeadline(options.claim().longestWait(), options.care().quiet());
-        try (Locker locker = patience.retryUntilDeadline(
+        try (Locker locker = retryDeadline.retryUntilDeadline(
                 () -> ConnectionSettings.open(options.place(), options.claim().lease()),
-                end -> Signals.pauseUntil(end, happenings))) {
+                end -> SignalListener.pauseUntil(end, events))) {
             // On a log without a time, jobs rely on running all the same, with a warning.
             if (options.claim().oncePer() != null
                     && !locker.capabilities().has(Capability.STORE_TIME)
                     && !locker.capabilities().has(Capability.ATOMIC_MULTI)) {
                 throw new NotPermittedException("--once-per needs a backend that has a time of its own.", null);
             }
-            List<String> command = rehearsal.prepared();
+            List<String> command = preloader.prepared();
             LockTarget target = new LockTarget(locker, options);
-            try (Hold hold = new Acquisition(target, options, happenings, patience).take(signals)) {
+            try (Hold hold = new LockAcquirer(target, options, events, retryDeadline).take(signals)) {
                 return isDone(hold) ? ExitCode.OK : runUnder(hold, command);
             }
         }
@@ -83,10 +83,10 @@ public final class RunCommand {
     private int runUnder(Hold hold, List<String> command) throws InterruptedException {
         GrantEnvironment mark =
                 new GrantEnvironment(hold.name().value(), hold.token().toString(), hold.session());
-        if (happenings.poll() instanceof Signalled signal) {
+        if (events.poll() instanceof Signalled signal) {
             return ExitCode.ofSignal(signal.number());
         }
-        ChildSupervisor run = new ChildSupervisor(hold, options, happenings);
+        ChildSupervisor run = new ChildSupervisor(hold, options, events);
         return run.release(recorded(run, run.run(command, mark)));
     }
 

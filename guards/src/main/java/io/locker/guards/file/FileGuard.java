@@ -66,10 +66,10 @@ public final class FileGuard {
         this(directory, PATIENCE);
     }
 
-    FileGuard(Path directory, Duration patience) {
+    FileGuard(Path directory, Duration maxWait) {
         this.directory = directory;
         this.unfinished = directory.resolve(DIRECTORY).resolve("new");
-        this.tokens = new TokenFiles(directory.resolve(DIRECTORY), patience);
+        this.tokens = new TokenFiles(directory.resolve(DIRECTORY), maxWait);
     }
 
     /**

@@ -32,12 +32,12 @@ final class TokenFiles {
             Stream.generate(ReentrantLock::new).limit(64).toArray(ReentrantLock[]::new);
 
     private final Path directory;
-    private final Duration patience;
+    private final Duration maxWait;
 
     /** Takes how long others may be at a file: they only compare, keep a token and move. */
-    TokenFiles(Path directory, Duration patience) {
+    TokenFiles(Path directory, Duration maxWait) {
         this.directory = directory;
-        this.patience = patience;
+        this.maxWait = maxWait;
     }
 
     /** What is done while nobody else can come to the file. */
@@ -90,7 +90,7 @@ final class TokenFiles {
         DurableFiles.make(directory);
         Path real = directory.toRealPath().resolve("lock-" + number);
         ReentrantLock mine = OF_THIS_PROCESS[Math.floorMod(real.hashCode(), OF_THIS_PROCESS.length)];
-        long end = System.nanoTime() + patience.toNanos();
+        long end = System.nanoTime() + maxWait.toNanos();
         if (!tryLock(mine)) {
             throw busy(real);
         }
@@ -109,7 +109,7 @@ final class TokenFiles {
 
     private boolean tryLock(ReentrantLock lock) throws IOException {
         try {
-            return lock.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return lock.tryLock(maxWait.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FileSystemException("Interrupted while waiting for others, and nothing was changed.");
@@ -130,6 +130,6 @@ final class TokenFiles {
                 lock.toString(),
                 null,
                 "Others have been at the files of this directory for too long, and nothing was changed. atMost="
-                        + patience);
+                        + maxWait);
     }
 }

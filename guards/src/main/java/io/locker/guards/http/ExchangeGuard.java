@@ -33,11 +33,11 @@ public final class ExchangeGuard extends Filter {
      * @param tokens where tokens are remembered
      * @param resource says what a request changes: most often the name of the lock. Two requests that change the same
      *     thing must get the same name, however their paths are written
-     * @param patience how long a request waits for those with earlier tokens to end
+     * @param maxWait how long a request waits for those with earlier tokens to end
      */
-    public ExchangeGuard(TokenStore tokens, Function<HttpExchange, String> resource, Duration patience) {
+    public ExchangeGuard(TokenStore tokens, Function<HttpExchange, String> resource, Duration maxWait) {
         super();
-        this.gatekeeper = new RequestGuard(tokens, patience);
+        this.gatekeeper = new RequestGuard(tokens, maxWait);
         this.resource = resource;
     }
 

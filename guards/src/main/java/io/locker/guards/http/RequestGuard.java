@@ -18,11 +18,11 @@ final class RequestGuard {
     private static final Set<String> READS = Set.of("GET", "HEAD", "OPTIONS", "TRACE");
 
     private final TokenStore tokens;
-    private final Duration patience;
+    private final Duration maxWait;
 
-    RequestGuard(TokenStore tokens, Duration patience) {
+    RequestGuard(TokenStore tokens, Duration maxWait) {
         this.tokens = tokens;
-        this.patience = patience;
+        this.maxWait = maxWait;
     }
 
     /** A request that may go on, until the stay is closed; or the problem to answer with. */
@@ -52,7 +52,7 @@ final class RequestGuard {
             return refuse(Problem.malformed(String.valueOf(e.getMessage())));
         }
         try {
-            Optional<Stay> stay = tokens.enter(offer, patience);
+            Optional<Stay> stay = tokens.enter(offer, maxWait);
             return stay.<Decision>map(Decision.Enter::new).orElseGet(() -> refuse(Problem.busy(offer)));
         } catch (StaleTokenException refused) {
             return refuse(Problem.stale(refused));

@@ -63,10 +63,10 @@ public final class ServletGuard implements Filter {
      * @param tokens where tokens are remembered
      * @param resource says what a request changes: most often the name of the lock. Two requests that change the same
      *     thing must get the same name, however their paths are written
-     * @param patience how long a request waits for those with earlier tokens to end
+     * @param maxWait how long a request waits for those with earlier tokens to end
      */
-    public ServletGuard(TokenStore tokens, Function<HttpServletRequest, String> resource, Duration patience) {
-        this.gatekeeper = new RequestGuard(tokens, patience);
+    public ServletGuard(TokenStore tokens, Function<HttpServletRequest, String> resource, Duration maxWait) {
+        this.gatekeeper = new RequestGuard(tokens, maxWait);
         this.resource = resource;
     }
 

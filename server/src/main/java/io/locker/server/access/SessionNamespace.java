@@ -157,7 +157,7 @@ final class SessionNamespace {
         }
 
         @Override
-        public Command lift(Command.RaiseTokens command) {
+        public Command raiseTokens(Command.RaiseTokens command) {
             return command;
         }
 
@@ -178,7 +178,7 @@ final class SessionNamespace {
         }
 
         @Override
-        public Command letGo(Command.ReleaseOne command) {
+        public Command releaseOne(Command.ReleaseOne command) {
             LockName lock = command.lock();
             return new Command.ReleaseOne(toTable(command.request()), toTable(command.claim()), lock);
         }

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  */
 public record Backup(Position position, List<byte[]> chunks) {
     /**
-     * By how much the counter of grants is lifted at least when a back-up is restored: as many grants may have been
+     * By how much the counter of grants is raised at least when a back-up is restored: as many grants may have been
      * made after it, 12 days long a million in each second.
      */
     static final long STEP = 1L << 40;
@@ -92,7 +92,7 @@ public record Backup(Position position, List<byte[]> chunks) {
      * Reads a back-up, to begin a new log with it.
      *
      * @param file the file
-     * @return what was in it, marked so that tokens are lifted
+     * @return what was in it, marked so that tokens are raised
      * @throws LogException if it cannot be read, is not complete, damaged, of another version or something else
      */
     public static InitialLogState read(Path file) {
@@ -135,7 +135,7 @@ public record Backup(Position position, List<byte[]> chunks) {
     /** Returns what a new log begins with that goes on from a table. */
     static InitialLogState beginning(Position position, ReplicatedLockTable served) {
         long grants = served.table().grants();
-        if (grants > LockTable.GREATEST_LIFT - STEP) {
+        if (grants > LockTable.MAX_TOKEN_COUNTER - STEP) {
             throw new LogException("No tokens are left above those of the back-up. grants=" + grants, null);
         }
         served.restored(true);

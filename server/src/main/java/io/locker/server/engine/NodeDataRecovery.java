@@ -17,7 +17,7 @@ public final class NodeDataRecovery implements LogStateMachine {
      * Reads the data of a node.
      *
      * @param log lets a machine load and apply all there is, and returns the last term
-     * @return the table, marked so that tokens are lifted
+     * @return the table, marked so that tokens are raised
      * @throws LogException if there is nothing, or it cannot be read
      */
     public static Backup.InitialLogState read(ToLongFunction<LogStateMachine> log) {

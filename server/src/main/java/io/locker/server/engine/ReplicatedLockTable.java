@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The table begins with the time of the first entry, so that all nodes begin alike.
  *
  * <p>A table that was restored from a back-up does not know what was granted after that. Its snapshot says so in the
- * first line, until its tokens are lifted by an entry.
+ * first line, until its tokens are raised by an entry.
  */
 final class ReplicatedLockTable {
     private static final String MAGIC = "locker-server-snapshot 1 ";
@@ -73,12 +73,12 @@ final class ReplicatedLockTable {
         return present;
     }
 
-    /** Whether tokens have to be lifted before anything is granted. */
+    /** Whether tokens have to be raised before anything is granted. */
     boolean isRestored() {
         return restored;
     }
 
-    /** Says whether tokens have to be lifted before anything is granted. */
+    /** Says whether tokens have to be raised before anything is granted. */
     void restored(boolean was) {
         restored = was;
     }

@@ -47,11 +47,11 @@ final class ServerCore {
     private final ReplicatedLockTable served = new ReplicatedLockTable();
     private final AppendBacklog backlog;
     private final TableMemoryLimit memoryLimit;
-    private final CallsAwaitingQuorum asked = new CallsAwaitingQuorum();
+    private final CallsAwaitingLeaderCheck asked = new CallsAwaitingLeaderCheck();
     private final Set<ClientConnectionState> connections = new LinkedHashSet<>();
     private final Set<ClientConnectionState> connectionsWithOutput = new LinkedHashSet<>();
     private final Map<String, ClientConnectionState> connectionsBySession = new HashMap<>();
-    private final WaitTimer waits = new WaitTimer();
+    private final QueueWaitRecorder waits = new QueueWaitRecorder();
     private TableStatisticsCollector scanner = new TableStatisticsCollector();
     private long opened;
     private SessionExpiry sessionExpiry = new SessionExpiry();
@@ -91,7 +91,7 @@ final class ServerCore {
         return leader;
     }
 
-    WaitTimer waits() {
+    QueueWaitRecorder waits() {
         return waits;
     }
 
@@ -238,14 +238,14 @@ final class ServerCore {
         return backlog.next(leading.term(), time, chores);
     }
 
-    /** Before it serves, a cluster that was restored lifts tokens above all that were granted after the back-up. */
+    /** Before it serves, a cluster that was restored raises tokens above all that were granted after the back-up. */
     private List<Command> announcement(LeaderTermClock leading, long now) {
         Command begins = new Command.NewTerm(leading.term());
         if (!served.isRestored()) {
             return List.of(begins);
         }
         long highest = Math.max(served.table().grants(), leading.time(now));
-        return List.of(new Command.RaiseTokens(Math.min(highest + Backup.STEP, LockTable.GREATEST_LIFT)), begins);
+        return List.of(new Command.RaiseTokens(Math.min(highest + Backup.STEP, LockTable.MAX_TOKEN_COUNTER)), begins);
     }
 
     private boolean isTickDue(long time) {

@@ -57,15 +57,15 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     }
 
     /**
-     * Lets the client in, and bids it welcome unless it is sent away. While nobody knows who serves it is held, as far
-     * as its patience goes.
+     * Accepts the client with a welcome, or redirects it. While no leader is known, the client waits up to
+     * {@code maxWait}.
      */
-    void begin(ConnectionAcceptor acceptor, Duration patience) {
+    void begin(ConnectionAcceptor acceptor, Duration maxWait) {
         endpoint.entered(this);
-        enter(acceptor, patience);
+        enter(acceptor, maxWait);
     }
 
-    private void enter(ConnectionAcceptor acceptor, Duration patience) {
+    private void enter(ConnectionAcceptor acceptor, Duration maxWait) {
         try {
             ClientConnection made = acceptor.connect(this);
             boolean already;
@@ -80,8 +80,8 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
                 endpoint.aside(made::close);
             }
         } catch (NotServingException e) {
-            if (e.leader().isEmpty() && !patience.isZero()) {
-                endpoint.hold(patience, () -> enter(acceptor, Duration.ZERO));
+            if (e.leader().isEmpty() && !maxWait.isZero()) {
+                endpoint.hold(maxWait, () -> enter(acceptor, Duration.ZERO));
                 return;
             }
             endWith(endpoint.elsewhere(String.valueOf(e.getMessage()), e.leader()));

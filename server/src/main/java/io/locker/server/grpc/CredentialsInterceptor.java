@@ -31,7 +31,7 @@ final class CredentialsInterceptor implements ServerInterceptor {
     }
 
     /** Returns for how long the client of the present call would rather wait than be sent away. */
-    static Duration patience() {
+    static Duration maxWait() {
         Duration said = PATIENCE.get();
         return said == null ? Duration.ZERO : said;
     }
@@ -44,11 +44,11 @@ final class CredentialsInterceptor implements ServerInterceptor {
                 headers.get(GrpcMetadataKeys.AUTHORIZATION),
                 certificate(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION)));
         Context context = Context.current()
-                .withValues(CREDENTIALS, shown, PATIENCE, patience(headers.get(GrpcMetadataKeys.PATIENCE)));
+                .withValues(CREDENTIALS, shown, PATIENCE, maxWait(headers.get(GrpcMetadataKeys.PATIENCE)));
         return Contexts.interceptCall(context, call, headers, next);
     }
 
-    private static Duration patience(@Nullable String millis) {
+    private static Duration maxWait(@Nullable String millis) {
         try {
             return millis == null ? Duration.ZERO : Duration.ofMillis(Math.max(0, Long.parseLong(millis)));
         } catch (NumberFormatException e) {

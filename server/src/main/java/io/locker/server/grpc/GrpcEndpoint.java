@@ -227,7 +227,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         @Override
         public StreamObserver<Proto.Calls> session(StreamObserver<Proto.Words> client) {
             ClientStream stream = new ClientStream((ServerCallStreamObserver<Proto.Words>) client, GrpcEndpoint.this);
-            stream.begin(acceptor, CredentialsInterceptor.patience());
+            stream.begin(acceptor, CredentialsInterceptor.maxWait());
             return stream;
         }
     }

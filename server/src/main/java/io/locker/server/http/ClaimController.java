@@ -56,12 +56,13 @@ final class ClaimController {
     }
 
     void acquire(Exchange exchange, EngineConnection connection, ApiRequest.Acquire wanted) {
-        new ClaimRequestHandler(exchange, connection, this, ClaimWaitRequest.of(wanted, limits.longestWait()))
+        new ClaimRequestHandler(exchange, connection, this, ClaimRequestParameters.of(wanted, limits.longestWait()))
                 .acquire(wanted);
     }
 
     void await(Exchange exchange, EngineConnection connection, ApiRequest.Await wanted) {
-        new ClaimRequestHandler(exchange, connection, this, ClaimWaitRequest.of(wanted, limits.longestWait())).await();
+        new ClaimRequestHandler(exchange, connection, this, ClaimRequestParameters.of(wanted, limits.longestWait()))
+                .await();
     }
 
     static Command acquire(ApiRequest.Acquire wanted, boolean mayWait) {
@@ -77,7 +78,7 @@ final class ClaimController {
     }
 
     /** Returns what gives a claim up that nobody was told of. */
-    static Command undoing(ClaimWaitRequest operation) {
+    static Command undoing(ClaimRequestParameters operation) {
         ClaimId claim = operation.id();
         return operation.session().ofOneHold()
                 ? new Command.CloseSession(claim.session())
@@ -99,8 +100,8 @@ final class ClaimController {
         HttpSessionId session = wanted.session();
         connection.resume(exchange.loop(), session.id()).whenComplete(exchange.then(resumed -> {
             Reply reply = standing(resumed, wanted.name(), wanted.id());
-            ClaimWaitRequest operation = new ClaimWaitRequest(
-                    wanted.name(), session, wanted.id(), Duration.ZERO, ClaimWaitRequest.Kind.AWAIT);
+            ClaimRequestParameters operation = new ClaimRequestParameters(
+                    wanted.name(), session, wanted.id(), Duration.ZERO, ClaimRequestParameters.Kind.AWAIT);
             Duration left = Duration.ofMillis(session.leaseMillis()).minusNanos(now() - sent);
             if (reply instanceof Reply.Granted granted) {
                 exchange.answer(held(operation, granted.grant(), left));
@@ -148,7 +149,7 @@ final class ClaimController {
         connection.reply(loop, new Command.CloseSession(session.id())).exceptionally(failure -> Reply.UNKNOWN);
     }
 
-    void tellBusy(Exchange exchange, EngineConnection connection, ClaimWaitRequest operation) {
+    void tellBusy(Exchange exchange, EngineConnection connection, ClaimRequestParameters operation) {
         look(connection, exchange.loop(), operation.name())
                 .whenComplete(exchange.then(looked -> exchange.fail(ProblemMapper.busy(
                         operation.name(),
@@ -163,7 +164,7 @@ final class ClaimController {
                 .thenApply(LockInspected.class::cast);
     }
 
-    Response held(ClaimWaitRequest operation, Grant grant, Duration left) {
+    Response held(ClaimRequestParameters operation, Grant grant, Duration left) {
         return Response.json(
                 200,
                 claim(operation.name(), operation.id())
@@ -175,9 +176,9 @@ final class ClaimController {
                         .done());
     }
 
-    Response waiting(ClaimWaitRequest operation, Reply.Queued place, Duration left) {
+    Response waiting(ClaimRequestParameters operation, Reply.Queued place, Duration left) {
         return Response.json(
-                operation.kind() == ClaimWaitRequest.Kind.AWAIT ? 200 : 202,
+                operation.kind() == ClaimRequestParameters.Kind.AWAIT ? 200 : 202,
                 claim(operation.name(), operation.id())
                         .put("state", "waiting")
                         .put("number", ProblemMapper.text(place.number()))

@@ -44,7 +44,7 @@ final class ClaimRequestHandler implements SessionListener {
     private final ClaimController claims;
     private final long began;
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
-    private ClaimWaitRequest operation;
+    private ClaimRequestParameters operation;
     private long sign;
     /** What is told from now on is about this claim, and not about an earlier one of the same id. */
     private boolean begun;
@@ -53,7 +53,7 @@ final class ClaimRequestHandler implements SessionListener {
     private boolean over;
 
     ClaimRequestHandler(
-            Exchange exchange, EngineConnection connection, ClaimController claims, ClaimWaitRequest operation) {
+            Exchange exchange, EngineConnection connection, ClaimController claims, ClaimRequestParameters operation) {
         this.exchange = exchange;
         this.connection = connection;
         this.claims = claims;
@@ -202,7 +202,7 @@ final class ClaimRequestHandler implements SessionListener {
     }
 
     private void queued(Reply.Queued place) {
-        Duration left = operation.patience().minusNanos(claims.now() - began);
+        Duration left = operation.maxWait().minusNanos(claims.now() - began);
         if (left.isNegative() || left.isZero()) {
             elapsed(place);
             return;

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // whoever asked is told how it ends
 final class EngineConnection implements MessageSink {
-    private final Duration patience;
+    private final Duration replyTimeout;
     private final Map<Long, PendingCall> asked = new ConcurrentHashMap<>();
     private final Map<ClaimId, SessionListener> claims = new ConcurrentHashMap<>();
     private final Map<String, Set<SessionListener>> sessions = new ConcurrentHashMap<>();
@@ -65,11 +65,11 @@ final class EngineConnection implements MessageSink {
     /**
      * Makes a connection that is not open.
      *
-     * @param patience how long an answer may take
+     * @param replyTimeout how long an answer may take
      * @param whenOver told once, when it has ended
      */
-    EngineConnection(Duration patience, Consumer<EngineConnection> whenOver) {
-        this.patience = patience;
+    EngineConnection(Duration replyTimeout, Consumer<EngineConnection> whenOver) {
+        this.replyTimeout = replyTimeout;
         this.whenOver = whenOver;
     }
 
@@ -122,7 +122,7 @@ final class EngineConnection implements MessageSink {
         CompletableFuture<ServiceMessage.Response> answer = new CompletableFuture<>();
         PendingCall one = new PendingCall(loop, call, answer);
         ScheduledFuture<?> late =
-                loop.schedule(() -> late(answer, mayChange), patience.toMillis(), TimeUnit.MILLISECONDS);
+                loop.schedule(() -> late(answer, mayChange), replyTimeout.toMillis(), TimeUnit.MILLISECONDS);
         answer.whenComplete((word, failure) -> late.cancel(false));
         outgoing.add(one);
         return one;

@@ -55,7 +55,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         HttpSettings settings();
 
         /** Returns what is counted. */
-        Metrics metrics();
+        HttpMetrics metrics();
     }
 
     HttpConnection(HttpConnectionContext endpoint) {
@@ -200,7 +200,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     private EventStream stream(ChannelHandlerContext here) {
-        Metrics metrics = endpoint.metrics();
+        HttpMetrics metrics = endpoint.metrics();
         HttpLimits limits = endpoint.settings().limits();
         if (metrics.streams().incrementAndGet() > limits.counts().streams()) {
             metrics.streams().decrementAndGet();

@@ -40,18 +40,18 @@ public final class HttpEndpoint implements AutoCloseable {
             Executors.newSingleThreadExecutor(new DefaultThreadFactory("locker-http-helper", true));
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final SharedConnectionContext shared;
-    private final EngineConnections connections;
+    private final EngineConnectionCache connections;
     private final Channel listening;
 
     /** What all connections share. */
     private record SharedConnectionContext(
-            RequestRouter front, RequestReader reader, HttpSettings settings, Metrics metrics)
+            RequestRouter front, RequestReader reader, HttpSettings settings, HttpMetrics metrics)
             implements HttpConnection.HttpConnectionContext {}
 
     private HttpEndpoint(HttpSettings settings, HttpEndpointContext node) {
         HttpLimits limits = settings.limits();
-        Metrics metrics = new Metrics();
-        connections = new EngineConnections(
+        HttpMetrics metrics = new HttpMetrics();
+        connections = new EngineConnectionCache(
                 helper, limits.serving().call(), limits.counts().connections());
         NodeController views = new NodeController(node, settings.urls(), metrics, helper);
         RequestRouter front = new RequestRouter(
@@ -135,7 +135,7 @@ public final class HttpEndpoint implements AutoCloseable {
         @Override
         protected void initChannel(SocketChannel channel) {
             HttpLimits limits = shared.settings().limits();
-            Metrics metrics = shared.metrics();
+            HttpMetrics metrics = shared.metrics();
             channel.closeFuture().addListener(closed -> metrics.connections().decrementAndGet());
             if (metrics.connections().incrementAndGet() > limits.counts().connections()) {
                 metrics.refused();

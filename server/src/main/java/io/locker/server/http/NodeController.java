@@ -28,7 +28,7 @@ final class NodeController {
 
     private final HttpEndpointContext node;
     private final Function<String, @Nullable String> urls;
-    private final Metrics metrics;
+    private final HttpMetrics metrics;
     private final Executor looking;
     private final byte[] openApi = resource("openapi.json");
     private final AtomicReference<@Nullable Look> latest = new AtomicReference<>();
@@ -42,7 +42,7 @@ final class NodeController {
     private record Look(long began, CompletableFuture<ServerStatus> shows) {}
 
     NodeController(
-            HttpEndpointContext node, Function<String, @Nullable String> urls, Metrics metrics, Executor looking) {
+            HttpEndpointContext node, Function<String, @Nullable String> urls, HttpMetrics metrics, Executor looking) {
         this.node = node;
         this.urls = urls;
         this.metrics = metrics;
@@ -71,7 +71,7 @@ final class NodeController {
                     case METRICS ->
                         new Response(
                                 200,
-                                Metrics.TYPE,
+                                HttpMetrics.TYPE,
                                 Response.text(
                                                 200,
                                                 metrics.text(

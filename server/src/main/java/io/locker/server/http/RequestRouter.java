@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
 final class RequestRouter {
     private final ClientAuthenticator admission;
-    private final EngineConnections connections;
+    private final EngineConnectionCache connections;
     private final ClaimController claims;
     private final SessionController sessions;
     private final NodeController views;
 
     RequestRouter(
             ClientAuthenticator admission,
-            EngineConnections connections,
+            EngineConnectionCache connections,
             ClaimController claims,
             NodeController views) {
         this.admission = admission;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 final class QueueStatisticsTest {
     private final LockTable table = new LockTable(0, ServerLimits.TABLE);
-    private final WaitTimer timer = new WaitTimer();
+    private final QueueWaitRecorder timer = new QueueWaitRecorder();
     private final TableStatisticsCollector scanner = new TableStatisticsCollector();
     private final List<Long> waits = new ArrayList<>();
 

@@ -195,7 +195,7 @@ final class GrpcEndpointTest {
         client.calls().onCompleted();
 
         assertThat(client.status().isOk()).isTrue();
-        Await.until("the desk hears of it", () -> core.lastGuest().timesClosed() == 1);
+        Await.until("the engine hears of it", () -> core.lastGuest().timesClosed() == 1);
     }
 
     @Test
@@ -261,7 +261,7 @@ final class GrpcEndpointTest {
                 guest.sink().deliver(many);
             }
 
-            Await.until("the desk hears of it", () -> guest.timesClosed() == 1);
+            Await.until("the engine hears of it", () -> guest.timesClosed() == 1);
             bystander.send(beat(1));
             assertThat(bystander.message(1)).isNotNull();
             slow.calls().request(1_000_000);
@@ -306,7 +306,7 @@ final class GrpcEndpointTest {
             assertThat(client.status().getDescription()).isEqualTo("Another node leads.");
             assertThat(leader(Await.get(client.failure))).isEqualTo("other:7420");
             assertThat(client.messages).isEmpty();
-            Await.until("the desk hears of it", () -> core.lastGuest().timesClosed() == 1);
+            Await.until("the engine hears of it", () -> core.lastGuest().timesClosed() == 1);
         }
 
         @Test

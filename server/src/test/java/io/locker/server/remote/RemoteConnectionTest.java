@@ -225,7 +225,7 @@ final class RemoteConnectionTest {
                 proxy.cut();
 
                 assertThat(listener.end()).isInstanceOf(BackendUnavailableException.class);
-                Await.until("the desk hears of it", () -> core.lastGuest().timesClosed() == 1);
+                Await.until("the engine hears of it", () -> core.lastGuest().timesClosed() == 1);
             }
         }
 
@@ -244,7 +244,7 @@ final class RemoteConnectionTest {
                 ServiceConnection connection = service.connect(listener);
                 connection.close();
 
-                Await.until("the desk hears of it", () -> core.lastGuest().timesClosed() == 1);
+                Await.until("the engine hears of it", () -> core.lastGuest().timesClosed() == 1);
                 Await.always(
                         Duration.ofMillis(100),
                         "nothing is told",
@@ -291,7 +291,7 @@ final class RemoteConnectionTest {
                 connection.join().send(List.of(beat(1)));
 
                 assertThat(after.word(0)).isNotNull();
-                Await.until("the desk hears of it", () -> core.lastGuest().timesClosed() == 1);
+                Await.until("the engine hears of it", () -> core.lastGuest().timesClosed() == 1);
                 assertThat(after.ends()).isEmpty();
             }
         }

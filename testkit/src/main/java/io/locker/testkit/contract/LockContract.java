@@ -157,7 +157,7 @@ public abstract class LockContract {
     }
 
     @Nested
-    class Hold extends HoldContract {
+    class Hold extends HoldFeaturesContract {
         @Override
         ContractFixture fixture() {
             return fixture;
@@ -165,7 +165,7 @@ public abstract class LockContract {
     }
 
     @Nested
-    class Releasing extends ReleaseContract {
+    class Releasing extends AsyncReleaseContract {
         @Override
         ContractFixture fixture() {
             return fixture;
@@ -191,7 +191,7 @@ public abstract class LockContract {
 
     @Nested
     @Tag(RunsReducedContract.PROCESSES)
-    class KeeperProcesses extends KeeperProcessContract {
+    class KeeperProcesses extends KeptLockProcessContract {
         @Override
         ContractFixture fixture() {
             return fixture;

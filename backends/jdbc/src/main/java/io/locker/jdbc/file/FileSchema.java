@@ -37,11 +37,11 @@ final class FileSchema {
     }
 
     private final Connection connection;
-    private final SqliteBusyHandler patience;
+    private final SqliteBusyHandler lockTimeoutMillis;
 
-    FileSchema(Connection connection, SqliteBusyHandler patience) {
+    FileSchema(Connection connection, SqliteBusyHandler lockTimeoutMillis) {
         this.connection = connection;
-        this.patience = patience;
+        this.lockTimeoutMillis = lockTimeoutMillis;
     }
 
     /**
@@ -72,7 +72,7 @@ final class FileSchema {
                 statement.execute("pragma journal_mode = wal");
                 return;
             } catch (SQLException e) {
-                if (!FileErrors.isLocked(e) || !patience.waitABit(times)) {
+                if (!FileErrors.isLocked(e) || !lockTimeoutMillis.waitABit(times)) {
                     throw e;
                 }
             }

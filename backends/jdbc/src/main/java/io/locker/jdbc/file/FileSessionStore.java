@@ -74,7 +74,8 @@ final class FileSessionStore implements StoreSessions {
         }
     }
 
-    private LockedByte record(SqliteStatements sql, NewSession session, List<LockedByte> taken) throws SQLException {
+    private LockedByte record(SqliteStatementRunner sql, NewSession session, List<LockedByte> taken)
+            throws SQLException {
         Drawn drawn = Drawn.numbers(sql, 1);
         // The lock before the commit, so that nobody ever finds the session without it.
         LockedByte locked = lock(drawn.last());
@@ -137,14 +138,14 @@ final class FileSessionStore implements StoreSessions {
         });
         Set<String> dead = new HashSet<>(suspects);
         rows.forEach(row -> dead.remove(row.id));
-        dead.addAll(buryRows(rows));
+        dead.addAll(expireRows(rows));
         dead.forEach(observer::forget);
         return dead;
     }
 
     /** Buries the sessions whose processes have ended, so that no row is left of those that nobody asks about. */
     void sweep() {
-        buryRows(connection.read(sql -> sql.all(FileSessionStore::row, FIND_ALL)));
+        expireRows(connection.read(sql -> sql.all(FileSessionStore::row, FIND_ALL)));
     }
 
     /** Gives pages back to the file system that many locks once filled. */
@@ -155,7 +156,7 @@ final class FileSessionStore implements StoreSessions {
         }
     }
 
-    private Set<String> buryRows(List<Row> rows) {
+    private Set<String> expireRows(List<Row> rows) {
         if (rows.isEmpty()) {
             return Set.of();
         }
@@ -176,7 +177,7 @@ final class FileSessionStore implements StoreSessions {
         return over.isEmpty() ? Set.of() : repeatable(() -> connection.write(sql -> bury(sql, over, free)));
     }
 
-    private static Set<String> bury(SqliteStatements sql, List<Row> over, Set<Long> free) throws SQLException {
+    private static Set<String> bury(SqliteStatementRunner sql, List<Row> over, Set<Long> free) throws SQLException {
         Set<String> dead = new HashSet<>();
         for (Row row : over) {
             // A process that has ended cannot beat again; one that stood still may just have gone on.
@@ -188,7 +189,7 @@ final class FileSessionStore implements StoreSessions {
         return dead;
     }
 
-    private static boolean end(SqliteStatements sql, String session) throws SQLException {
+    private static boolean end(SqliteStatementRunner sql, String session) throws SQLException {
         sql.change(DROP_WAKES, session);
         return sql.change(END, session) > 0;
     }

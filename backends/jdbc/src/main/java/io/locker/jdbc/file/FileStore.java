@@ -56,9 +56,9 @@ final class FileStore {
     private static final Comparator<InboxEntry> IN_ORDER =
             (one, other) -> Long.compare(Long.parseLong(one.id()), Long.parseLong(other.id()));
 
-    private final SqliteStatements sql;
+    private final SqliteStatementRunner sql;
 
-    FileStore(SqliteStatements sql) {
+    FileStore(SqliteStatementRunner sql) {
         this.sql = sql;
     }
 
@@ -70,7 +70,7 @@ final class FileStore {
      */
     record Drawn(long last, long at) {
 
-        static Drawn numbers(SqliteStatements sql, int howMany) throws SQLException {
+        static Drawn numbers(SqliteStatementRunner sql, int howMany) throws SQLException {
             Drawn drawn = sql.first(row -> new Drawn(row.getLong(1), row.getLong(2)), DRAW, howMany);
             if (drawn == null) {
                 throw new SQLException("The counter is missing from the database.");

@@ -164,7 +164,7 @@ final class FileWakeUps {
     }
 
     /** Removes the rows of wake-ups that were delivered, within a transaction that writes anyway. */
-    void clean(SqliteStatements sql) throws SQLException {
+    void clean(SqliteStatementRunner sql) throws SQLException {
         for (Map.Entry<String, ListeningSession> entry : sessions.entrySet()) {
             ListeningSession listening = entry.getValue();
             long delivered = listening.delivered;
@@ -255,7 +255,7 @@ final class FileWakeUps {
         return now - changedAt < EXPECTANT_NANOS ? BUSY_NANOS : QUIET_NANOS;
     }
 
-    private List<StoredWakeUp> rows(SqliteStatements sql) throws SQLException {
+    private List<StoredWakeUp> rows(SqliteStatementRunner sql) throws SQLException {
         // The version before the rows: what is committed between the two changes it again for the next look.
         long present = sql.number("pragma data_version");
         List<StoredWakeUp> rows = new ArrayList<>();

@@ -15,7 +15,7 @@ final class HeartbeatObserver {
     private static final int REMEMBERED = 10_000;
 
     private final TimeSource time;
-    private final Map<String, ObservedHeartbeat> sightings = new LinkedHashMap<>(16, 0.75f, true) {
+    private final Map<String, ObservedHeartbeat> observed = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
@@ -31,9 +31,9 @@ final class HeartbeatObserver {
     /** Notes a beat, and says whether the same one has been seen for the whole time to live. */
     synchronized boolean stoodStill(String session, long beat, Duration timeToLive) {
         long now = time.nanos();
-        ObservedHeartbeat first = sightings.get(session);
+        ObservedHeartbeat first = observed.get(session);
         if (first == null || first.beat != beat) {
-            sightings.put(session, new ObservedHeartbeat(beat, now));
+            observed.put(session, new ObservedHeartbeat(beat, now));
             return false;
         }
         return now - first.atNanos >= timeToLive.toNanos();
@@ -41,7 +41,7 @@ final class HeartbeatObserver {
 
     /** Forgets a session that is dead. */
     synchronized void forget(String session) {
-        sightings.remove(session);
+        observed.remove(session);
     }
 
     /** A beat, and when it was seen first. */

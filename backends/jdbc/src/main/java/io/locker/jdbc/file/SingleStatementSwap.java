@@ -54,7 +54,7 @@ final class SingleStatementSwap {
     }
 
     /** Does the same inside a transaction that the caller has begun. */
-    static @Nullable SwapResult tryWithin(SqliteStatements sql, Swap swap) throws SQLException {
+    static @Nullable SwapResult tryWithin(SqliteStatementRunner sql, Swap swap) throws SQLException {
         if (!swap.taken().ids().isEmpty()) {
             return null;
         }

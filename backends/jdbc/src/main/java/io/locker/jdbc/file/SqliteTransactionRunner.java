@@ -20,7 +20,7 @@ final class SqliteTransactionRunner {
 
     /** What is done with the connection. */
     interface Work<T> {
-        T run(SqliteStatements sql) throws SQLException;
+        T run(SqliteStatementRunner sql) throws SQLException;
     }
 
     /** Opens the connection. */
@@ -29,13 +29,13 @@ final class SqliteTransactionRunner {
     }
 
     private final ReentrantLock turn = new ReentrantLock(true);
-    private final SqliteBusyHandler patience = new SqliteBusyHandler();
+    private final SqliteBusyHandler lockTimeoutMillis = new SqliteBusyHandler();
     private final Opener opener;
     private final FileErrors errors;
     private final long timeoutNanos;
 
     private @Nullable Connection connection;
-    private @Nullable SqliteStatements sql;
+    private @Nullable SqliteStatementRunner sql;
     private boolean inTransaction;
     private boolean closed;
     private volatile boolean stale;
@@ -96,7 +96,7 @@ final class SqliteTransactionRunner {
      * Runs one statement that is a transaction by itself and answers what it changed: durably, or not at all. Returns
      * what the last row says, or null if nothing was changed.
      */
-    <T> @Nullable T writeAlone(SqliteStatements.Row<T> row, String statement, Object... values) {
+    <T> @Nullable T writeAlone(SqliteStatementRunner.Row<T> row, String statement, Object... values) {
         return inTurn(() -> {
             boolean committing = false;
             try (ResultSet rows = opened().query(statement, values)) {
@@ -154,7 +154,7 @@ final class SqliteTransactionRunner {
     }
 
     private <T> T begun(String begin, Work<T> work) throws SQLException {
-        SqliteStatements opened = opened();
+        SqliteStatementRunner opened = opened();
         opened.change(begin);
         inTransaction = true;
         return work.run(opened);
@@ -165,12 +165,12 @@ final class SqliteTransactionRunner {
         inTransaction = false;
     }
 
-    private SqliteStatements opened() throws SQLException {
-        SqliteStatements present = sql;
+    private SqliteStatementRunner opened() throws SQLException {
+        SqliteStatementRunner present = sql;
         if (present == null) {
-            Connection fresh = opener.open(patience);
+            Connection fresh = opener.open(lockTimeoutMillis);
             connection = fresh;
-            present = new SqliteStatements(fresh);
+            present = new SqliteStatementRunner(fresh);
             sql = present;
         }
         return present;
@@ -183,7 +183,7 @@ final class SqliteTransactionRunner {
     }
 
     private void rollBack() {
-        SqliteStatements present = sql;
+        SqliteStatementRunner present = sql;
         if (!inTransaction || present == null) {
             return;
         }
@@ -226,10 +226,10 @@ final class SqliteTransactionRunner {
                 stale = false;
                 drop();
             }
-            patience.begin(deadline);
+            lockTimeoutMillis.begin(deadline);
             return call.get();
         } finally {
-            interrupted |= patience.end();
+            interrupted |= lockTimeoutMillis.end();
             turn.unlock();
             if (interrupted) {
                 Thread.currentThread().interrupt();

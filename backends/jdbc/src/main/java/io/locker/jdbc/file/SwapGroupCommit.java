@@ -99,7 +99,7 @@ final class SwapGroupCommit {
     }
 
     /** The others join once the write lock is taken, so that each may wait for it for its own request timeout. */
-    private List<SwapResult> fillAndWrite(SqliteStatements sql, List<PendingSwap> group, boolean flushes)
+    private List<SwapResult> fillAndWrite(SqliteStatementRunner sql, List<PendingSwap> group, boolean flushes)
             throws SQLException {
         for (PendingSwap next : List.copyOf(waiting)) {
             if (group.size() == LARGEST_GROUP) {
@@ -117,7 +117,7 @@ final class SwapGroupCommit {
         return results;
     }
 
-    private SwapResult apply(SqliteStatements sql, Swap swap) throws SQLException {
+    private SwapResult apply(SqliteStatementRunner sql, Swap swap) throws SQLException {
         Set<String> wake = wakeUps.others(swap.wake());
         SwapResult quick = wake.isEmpty() ? SingleStatementSwap.tryWithin(sql, swap) : null;
         return quick != null ? quick : new FileStore(sql).compareAndSet(swap, wake);

@@ -60,7 +60,8 @@ final class NotificationProbe {
         int own = run("");
         for (int round = 1; round <= ROUNDS; round++) {
             for (int i = 0; i < round; i++) {
-                if (calls.ask(Purpose.REQUEST, (sql, patience) -> sql.one(row -> row.getInt(1), PROCESS)) == own) {
+                if (calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.one(row -> row.getInt(1), PROCESS))
+                        == own) {
                     return true;
                 }
             }
@@ -73,7 +74,9 @@ final class NotificationProbe {
 
     private boolean isHeard() throws SQLException {
         try {
-            calls.ask(Purpose.REQUEST, (sql, patience) -> sql.all(row -> true, "select pg_notify(?, '')", channel));
+            calls.ask(
+                    Purpose.REQUEST,
+                    (sql, lockTimeoutMillis) -> sql.all(row -> true, "select pg_notify(?, '')", channel));
         } catch (BackendUnavailableException | NotPermittedException e) {
             if (e.getCause() instanceof SQLException said && PostgresErrors.mayBeForWaking(said)) {
                 // The server's queue may be full for the moment. Where no pooler is in between nothing else gets lost.

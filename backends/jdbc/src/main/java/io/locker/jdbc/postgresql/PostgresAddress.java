@@ -152,12 +152,12 @@ record PostgresAddress(
     }
 
     /** What the driver is given, with as much time for the connection as is left. */
-    Properties properties(Duration patience) {
+    Properties properties(Duration connectTimeout) {
         Properties properties = new Properties();
         properties.putAll(settings);
         // The driver bounds a connection to one server by whole seconds, and all of it by what loginTimeout says.
-        long seconds = Math.max(1, patience.plusMillis(999).toSeconds());
-        properties.putIfAbsent(PGProperty.LOGIN_TIMEOUT.getName(), Float.toString(patience.toMillis() / 1000f));
+        long seconds = Math.max(1, connectTimeout.plusMillis(999).toSeconds());
+        properties.putIfAbsent(PGProperty.LOGIN_TIMEOUT.getName(), Float.toString(connectTimeout.toMillis() / 1000f));
         properties.putIfAbsent(PGProperty.CONNECT_TIMEOUT.getName(), Long.toString(Math.max(1, seconds / hosts(url))));
         properties.putIfAbsent(PGProperty.SOCKET_TIMEOUT.getName(), Long.toString(seconds));
         return properties;

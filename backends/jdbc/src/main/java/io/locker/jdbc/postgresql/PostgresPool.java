@@ -125,8 +125,8 @@ final class PostgresPool implements PostgresConnectionSource {
 
     private Connection connect(PostgresAddress servers, long deadline, Map<String, String> unlessSet)
             throws SQLException {
-        Duration patience = Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
-        Properties properties = address.properties(patience);
+        Duration connectTimeout = Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
+        Properties properties = address.properties(connectTimeout);
         unlessSet.forEach(properties::putIfAbsent);
         properties.putAll(servers.settings());
         Connection connection = driver.connect(servers.url(), properties);

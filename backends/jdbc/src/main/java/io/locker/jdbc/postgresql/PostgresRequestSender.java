@@ -2,7 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.jdbc.postgresql.PostgresConnectionSource.BorrowedConnection;
 import io.locker.jdbc.postgresql.PostgresConnectionSource.Purpose;
-import io.locker.jdbc.postgresql.PostgresStatements.ConnectionTraits;
+import io.locker.jdbc.postgresql.PostgresStatementRunner.ConnectionTraits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -24,15 +24,15 @@ final class PostgresRequestSender {
          * Sends it.
          *
          * @param sql the connection
-         * @param patience for how many milliseconds at most the server may wait for locks
+         * @param lockTimeoutMillis for how many milliseconds at most the server may wait for locks
          */
-        T send(PostgresStatements sql, int patience) throws SQLException;
+        T send(PostgresStatementRunner sql, int lockTimeoutMillis) throws SQLException;
     }
 
     private final PostgresConnectionSource connections;
     private final PostgresErrors errors;
     private final Duration requestTimeout;
-    private volatile ConnectionTraits manner = new ConnectionTraits(true, false);
+    private volatile ConnectionTraits waitMode = new ConnectionTraits(true, false);
 
     PostgresRequestSender(PostgresConnectionSource connections, PostgresErrors errors, Duration requestTimeout) {
         this.connections = connections;
@@ -59,13 +59,13 @@ final class PostgresRequestSender {
 
     /** Asks once whether the connections lead to the server itself, which remembers what was prepared. */
     void findOutWhetherDirect() {
-        boolean direct = ask(Purpose.REQUEST, (sql, patience) -> sql.isDirect());
-        manner = new ConnectionTraits(!direct, manner.otherIsolation());
+        boolean direct = ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.isDirect());
+        waitMode = new ConnectionTraits(!direct, waitMode.otherIsolation());
     }
 
     /** Whether a pooler may stand between, which gives each transaction another connection to the server. */
     boolean arePooled() {
-        return manner.pooled();
+        return waitMode.pooled();
     }
 
     /** Sends a request that can be repeated without harm; it fails only if it is certain that no answer was had. */
@@ -115,7 +115,7 @@ final class PostgresRequestSender {
                 // A standby has changed nothing, and the primary is to be looked for.
                 boolean changes = unheard != null && !PostgresErrors.isStandby(e);
                 if (mayRepeat && PostgresErrors.isOtherIsolation(e)) {
-                    manner = new ConnectionTraits(manner.pooled(), true);
+                    waitMode = new ConnectionTraits(waitMode.pooled(), true);
                 } else if (inTime && unheard != null && !present.equals(unheard) && PostgresErrors.mayBeForWaking(e)) {
                     present = unheard;
                 } else if (!mayRepeat || changes || usable || loan.isFresh()) {
@@ -138,7 +138,7 @@ final class PostgresRequestSender {
     private <T> T send(Connection connection, Request<T> request, long deadline) throws SQLException {
         long left = Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
         connection.setNetworkTimeout(Runnable::run, (int) left);
-        return request.send(new PostgresStatements(connection, manner), (int) Math.max(1, left - left / 10));
+        return request.send(new PostgresStatementRunner(connection, waitMode), (int) Math.max(1, left - left / 10));
     }
 
     boolean usesProgramsConnections() {

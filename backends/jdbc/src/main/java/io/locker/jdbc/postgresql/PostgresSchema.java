@@ -100,7 +100,7 @@ final class PostgresSchema {
     void prepare() {
         ExistingSchema found = calls.ask(
                 Purpose.REQUEST,
-                (sql, patience) -> sql.one(
+                (sql, lockTimeoutMillis) -> sql.one(
                         row -> new ExistingSchema(row.getBoolean(1), row.getString(2)),
                         "select to_regclass(?) is not null, current_setting('server_encoding')",
                         quoted(schema) + ".locker_schema"));
@@ -135,7 +135,7 @@ final class PostgresSchema {
         }
         String add = in(schema, AS_OWNER.replace("@condition@", condition).replace("@script@", resource(script)));
         try {
-            calls.ask(Purpose.REQUEST, (sql, patience) -> sql.all(row -> true, add));
+            calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(row -> true, add));
         } catch (NotPermittedException | BackendUnavailableException e) {
             return false; // everything works without it
         }
@@ -144,13 +144,13 @@ final class PostgresSchema {
 
     private boolean holds(String condition) {
         String query = in(schema, "select " + condition);
-        return calls.ask(Purpose.REQUEST, (sql, patience) -> sql.one(row -> row.getBoolean(1), query));
+        return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.one(row -> row.getBoolean(1), query));
     }
 
     /** After an unknown outcome it may be done again, so that is no other than none. */
     private void make() {
         try {
-            calls.ask(Purpose.REQUEST, (sql, patience) -> sql.all(row -> true, once(schema)));
+            calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(row -> true, once(schema)));
         } catch (NotPermittedException e) {
             throw new NotPermittedException(
                     "The tables of Locker are missing and this user may not make them; have the script of"
@@ -163,7 +163,7 @@ final class PostgresSchema {
     private void check() {
         int version = calls.ask(
                 Purpose.REQUEST,
-                (sql, patience) ->
+                (sql, lockTimeoutMillis) ->
                         sql.one(row -> row.getInt(1), "select version from " + quoted(schema) + ".locker_schema"));
         if (version != VERSION) {
             throw calls.errors()

@@ -50,14 +50,14 @@ final class PostgresSessionStore implements StoreSessions {
         watch.listen(session.id(), listener);
         boolean opened = false;
         try {
-            opened = calls.changeSession((sql, patience) -> sql.one(
+            opened = calls.changeSession((sql, lockTimeoutMillis) -> sql.one(
                     row -> row.getBoolean(1),
                     open,
                     session.id(),
                     session.timeToLive().toMillis(),
                     session.holder(),
                     watch.channel(),
-                    patience));
+                    lockTimeoutMillis));
         } finally {
             if (!opened) {
                 watch.forget(session.id());
@@ -78,7 +78,8 @@ final class PostgresSessionStore implements StoreSessions {
     @Override
     public boolean beat(String session) {
         boolean sweep = isTimeToSweep();
-        boolean alive = calls.ask(Purpose.HEARTBEAT, (sql, patience) -> sendBeat(sql, session, sweep, patience));
+        boolean alive = calls.ask(
+                Purpose.HEARTBEAT, (sql, lockTimeoutMillis) -> sendBeat(sql, session, sweep, lockTimeoutMillis));
         if (!alive) {
             forget(session);
         }
@@ -86,7 +87,8 @@ final class PostgresSessionStore implements StoreSessions {
     }
 
     /** The commit of a heartbeat takes all to the disk that its statement has seen. */
-    private boolean sendBeat(PostgresStatements sql, String session, boolean sweep, int patience) throws SQLException {
+    private boolean sendBeat(PostgresStatementRunner sql, String session, boolean sweep, int lockTimeoutMillis)
+            throws SQLException {
         long begin = System.nanoTime();
         UnflushedReleases releases = unflushed.get(session);
         List<UncontendedRelease> pending = releases == null ? List.of() : releases.pending();
@@ -95,19 +97,20 @@ final class PostgresSessionStore implements StoreSessions {
                     pending.stream().map(release -> release.name().value()).toArray(String[]::new);
             String[] markers = pending.stream().map(UncontendedRelease::marker).toArray(String[]::new);
             try {
-                BeatResult result = sql.one(BeatResult::read, beatAndCheck, session, sweep, patience, names, markers);
+                BeatResult result =
+                        sql.one(BeatResult::read, beatAndCheck, session, sweep, lockTimeoutMillis, names, markers);
                 releases.confirm(pending, result.undone);
                 result.undone.forEach(name -> watch.wakeOwn(session, name));
                 return result.alive;
             } catch (SQLException e) {
                 // A table of locks that is locked, as by VACUUM FULL, must not end the session.
-                boolean timeLeft = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin) < patience / 2;
+                boolean timeLeft = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin) < lockTimeoutMillis / 2;
                 if (!PostgresErrors.isLockTimeout(e) || !timeLeft) {
                     throw e;
                 }
             }
         }
-        return sql.one(row -> row.getBoolean(1), beat, session, sweep, patience);
+        return sql.one(row -> row.getBoolean(1), beat, session, sweep, lockTimeoutMillis);
     }
 
     /** Whether the session lives, and which locks still have a claim that it has released. */
@@ -115,7 +118,7 @@ final class PostgresSessionStore implements StoreSessions {
         static BeatResult read(ResultSet row) throws SQLException {
             return new BeatResult(
                     row.getBoolean(1),
-                    Arrays.stream(PostgresStatements.texts(row, 2))
+                    Arrays.stream(PostgresStatementRunner.texts(row, 2))
                             .map(LockName::new)
                             .collect(Collectors.toSet()));
         }
@@ -136,7 +139,7 @@ final class PostgresSessionStore implements StoreSessions {
     @Override
     public void close(String session) {
         forget(session);
-        calls.ask(Purpose.HEARTBEAT, (sql, patience) -> sql.all(row -> true, end, session, patience));
+        calls.ask(Purpose.HEARTBEAT, (sql, lockTimeoutMillis) -> sql.all(row -> true, end, session, lockTimeoutMillis));
     }
 
     @Override
@@ -145,7 +148,8 @@ final class PostgresSessionStore implements StoreSessions {
             return Set.of();
         }
         String[] all = suspects.toArray(NOBODY);
-        return new HashSet<>(
-                calls.ask(Purpose.REQUEST, (sql, patience) -> sql.all(row -> row.getString(1), bury, all, patience)));
+        return new HashSet<>(calls.ask(
+                Purpose.REQUEST,
+                (sql, lockTimeoutMillis) -> sql.all(row -> row.getString(1), bury, all, lockTimeoutMillis)));
     }
 }

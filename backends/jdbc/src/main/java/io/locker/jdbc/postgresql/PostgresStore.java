@@ -35,7 +35,7 @@ final class PostgresStore implements SwapBatcher.Sender {
     private static final long NONE = -1;
 
     /** For how long a swap waits for a batch to begin, and a batch for a row that somebody else has locked. */
-    private static final int BATCH_PATIENCE_MILLIS = 50;
+    private static final int BATCH_LOCK_TIMEOUT_MILLIS = 50;
 
     /** A longer document would hold up the others in its batch. */
     private static final int LONGEST_BATCHED_DOCUMENT = 16_384;
@@ -66,7 +66,7 @@ final class PostgresStore implements SwapBatcher.Sender {
         documents = new DocumentCache(
                 PostgresStore::sha256, optionalFunctions ? SHORTEST_CACHED_DOCUMENT : Integer.MAX_VALUE);
         uncontended = new UncontendedSwapSender(calls, schema, optionalFunctions);
-        batcher = new SwapBatcher(this, calls.parallelism(), Duration.ofMillis(BATCH_PATIENCE_MILLIS));
+        batcher = new SwapBatcher(this, calls.parallelism(), Duration.ofMillis(BATCH_LOCK_TIMEOUT_MILLIS));
         String columns = "select revision, written_at, document, inbox_ids, inbox_requests, at, "
                 + PostgresStandbyAck.WARNED + ", " + PostgresStandbyAck.column(schema);
         read = columns + " from " + schema + ".locker_read(?)";
@@ -100,10 +100,10 @@ final class PostgresStore implements SwapBatcher.Sender {
         long confirmed = seal.known(name);
         LockRecord answer = calls.ask(
                 Purpose.REQUEST,
-                (sql, patience) -> sql.one(
+                (sql, lockTimeoutMillis) -> sql.one(
                         row -> record(row, null),
                         known == null ? read : readDelta,
-                        referringTo(known, confirmed, patience, name.value())));
+                        referringTo(known, confirmed, lockTimeoutMillis, name.value())));
         return resolve(name, known, seal.confirmed(name, answer));
     }
 
@@ -125,7 +125,7 @@ final class PostgresStore implements SwapBatcher.Sender {
 
     List<LockRecord> readAll(List<LockName> locks) {
         Object all = locks.stream().map(LockName::value).toArray(String[]::new);
-        return calls.ask(Purpose.REQUEST, (sql, patience) -> sql.all(row -> record(row, null), readAll, all));
+        return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(row -> record(row, null), readAll, all));
     }
 
     LockRecord post(LockName name, List<String> requests, Set<String> wake) {
@@ -141,17 +141,17 @@ final class PostgresStore implements SwapBatcher.Sender {
 
     private Request<LockRecord> posting(
             LockName name, @Nullable KnownDocument known, List<String> requests, Set<String> wake) {
-        return (sql, patience) -> sql.one(
+        return (sql, lockTimeoutMillis) -> sql.one(
                 row -> record(row, null),
                 known == null ? post : postDelta,
                 referringTo(
                         known,
                         seal.known(name),
-                        patience,
+                        lockTimeoutMillis,
                         name.value(),
                         requests.toArray(NOBODY),
                         wake.toArray(NOBODY),
-                        patience));
+                        lockTimeoutMillis));
     }
 
     SwapResult compareAndSet(Swap wanted, boolean flush) {
@@ -164,13 +164,13 @@ final class PostgresStore implements SwapBatcher.Sender {
 
     private SwapResult swapSpliced(Swap wanted, KnownDocument known) {
         KnownDocument.Splice splice = known.spliceFor(wanted);
-        Function<Set<String>, Request<SwapResult>> waking = wake -> (sql, patience) -> sql.one(
+        Function<Set<String>, Request<SwapResult>> waking = wake -> (sql, lockTimeoutMillis) -> sql.one(
                 row -> result(row, wanted),
                 swapDelta,
                 known.version(),
                 known.anchor(),
                 seal.known(wanted.name()),
-                patience,
+                lockTimeoutMillis,
                 wanted.name().value(),
                 known.version(),
                 wanted.expected(),
@@ -182,7 +182,7 @@ final class PostgresStore implements SwapBatcher.Sender {
                 wanted.taken().ids().stream().map(PostgresStore::number).toArray(Long[]::new),
                 wanted.taken().all(),
                 wake.toArray(NOBODY),
-                patience);
+                lockTimeoutMillis);
         Request<SwapResult> unheard = waking.apply(Set.of());
         return calls.change(wanted.wake().isEmpty() ? unheard : waking.apply(wanted.wake()), unheard, calls.deadline());
     }
@@ -208,11 +208,12 @@ final class PostgresStore implements SwapBatcher.Sender {
     @Override
     public Map<LockName, SwapResult> sendBatch(List<SwapRequest> requests) {
         Object[] values = batchParameters(requests);
-        PostgresStatements.Row<Map.Entry<LockName, SwapResult>> answer = row -> {
+        PostgresStatementRunner.Row<Map.Entry<LockName, SwapResult>> answer = row -> {
             Swap wanted = requests.get(row.getInt(11) - 1).swap();
             return Map.entry(wanted.name(), result(row, wanted));
         };
-        Request<List<Map.Entry<LockName, SwapResult>>> batch = (sql, patience) -> sql.all(answer, swapBatch, values);
+        Request<List<Map.Entry<LockName, SwapResult>>> batch =
+                (sql, lockTimeoutMillis) -> sql.all(answer, swapBatch, values);
         Map<LockName, SwapResult> results = new HashMap<>();
         calls.change(batch, batch, requests.get(0).deadline())
                 .forEach(row -> results.put(row.getKey(), row.getValue()));
@@ -233,30 +234,32 @@ final class PostgresStore implements SwapBatcher.Sender {
             locks[i] = wanted.name().value();
             expected[i] = wanted.expected();
             texts[i] = wanted.document();
-            taken[i] = PostgresStatements.arrayLiteral(wanted.taken().ids());
+            taken[i] = PostgresStatementRunner.arrayLiteral(wanted.taken().ids());
             takeAll[i] = wanted.taken().all();
-            wake[i] = PostgresStatements.arrayLiteral(wanted.wake());
+            wake[i] = PostgresStatementRunner.arrayLiteral(wanted.wake());
             flush |= requests.get(i).flush();
         }
-        int patience = BATCH_PATIENCE_MILLIS;
+        int lockTimeoutMillis = BATCH_LOCK_TIMEOUT_MILLIS;
         long knownToStandbys = 0;
-        return new Object[] {knownToStandbys, patience, locks, expected, texts, taken, takeAll, wake, flush, patience};
+        return new Object[] {
+            knownToStandbys, lockTimeoutMillis, locks, expected, texts, taken, takeAll, wake, flush, lockTimeoutMillis
+        };
     }
 
     private Request<SwapResult> swapping(SwapRequest request, Set<String> wake) {
         Swap wanted = request.swap();
-        return (sql, patience) -> sql.one(
+        return (sql, lockTimeoutMillis) -> sql.one(
                 row -> result(row, wanted),
                 request.flush() ? swap : swapWithoutFlush,
                 seal.known(wanted.name()),
-                patience,
+                lockTimeoutMillis,
                 wanted.name().value(),
                 wanted.expected(),
                 wanted.document(),
                 wanted.taken().ids().stream().map(PostgresStore::number).toArray(Long[]::new),
                 wanted.taken().all(),
                 wake.toArray(NOBODY),
-                patience);
+                lockTimeoutMillis);
     }
 
     /** On a standby a swap that has nothing to change fails by nothing. */
@@ -273,7 +276,7 @@ final class PostgresStore implements SwapBatcher.Sender {
         // Names with one prefix stand together, so the first one without it ends the page.
         for (String name : calls.ask(
                 Purpose.REQUEST,
-                (sql, patience) -> sql.all(row -> row.getString(1), this.names, prefix, after, limit))) {
+                (sql, lockTimeoutMillis) -> sql.all(row -> row.getString(1), this.names, prefix, after, limit))) {
             if (!name.startsWith(prefix)) {
                 break;
             }
@@ -294,11 +297,11 @@ final class PostgresStore implements SwapBatcher.Sender {
     }
 
     private static List<InboxEntry> inbox(ResultSet row) throws SQLException {
-        Long[] ids = PostgresStatements.numbers(row, 4);
+        Long[] ids = PostgresStatementRunner.numbers(row, 4);
         if (ids.length == 0) {
             return List.of();
         }
-        String[] requests = PostgresStatements.texts(row, 5);
+        String[] requests = PostgresStatementRunner.texts(row, 5);
         List<InboxEntry> inbox = new ArrayList<>();
         for (int i = 0; i < ids.length; i++) {
             inbox.add(new InboxEntry(ids[i].toString(), requests[i]));

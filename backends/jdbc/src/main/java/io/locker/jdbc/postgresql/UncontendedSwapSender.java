@@ -34,15 +34,15 @@ final class UncontendedSwapSender {
                 || !swap.wake().isEmpty()) {
             return Optional.empty();
         }
-        Request<String[]> call = (sql, patience) -> sql.one(
-                row -> PostgresStatements.texts(row, 1),
+        Request<String[]> call = (sql, lockTimeoutMillis) -> sql.one(
+                row -> PostgresStatementRunner.texts(row, 1),
                 statement,
                 swap.name().value(),
                 swap.expected(),
                 swap.document(),
                 swap.taken().all(),
                 request.flush(),
-                patience);
+                lockTimeoutMillis);
         String[] answer = calls.change(call, call, request.deadline());
         if (answer.length == 0) {
             usable = false; // synchronous standbys need PostgresStandbyAck

@@ -7,7 +7,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
 import io.locker.spi.SwapResult;
-import io.locker.testkit.QueueTraffic;
+import io.locker.testkit.QueueTrafficBytes;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServer;
@@ -43,7 +43,7 @@ final class PostgresLongQueueTest {
                 FaultProxy proxy = new FaultProxy(server.port())) {
             String address = testSchema.address().replace(":" + server.port(), ":" + proxy.port());
 
-            QueueTraffic traffic = QueueTraffic.measure(proxy, address, 300);
+            QueueTrafficBytes traffic = QueueTrafficBytes.measure(proxy, address, 300);
 
             assertThat(List.of(traffic.arrival(), traffic.handOver(), traffic.poll()))
                     .allSatisfy(bytes -> assertThat(bytes).isLessThan(traffic.firstLook() / 2));

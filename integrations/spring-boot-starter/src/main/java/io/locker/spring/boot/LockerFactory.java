@@ -69,7 +69,8 @@ record LockerFactory(LockerProperties properties, LockerOptions options, Configu
     private Locker openOn(LockerProperties.Connection use) {
         String namespace = Objects.requireNonNullElse(properties.namespace(), "locker");
         if (use == LockerProperties.Connection.REDIS) {
-            return Locker.open(RedisAddress.of(beans.getBean(LettuceConnectionFactory.class), namespace), options);
+            return Locker.open(
+                    RedisAddressResolver.of(beans.getBean(LettuceConnectionFactory.class), namespace), options);
         }
         NamedBeanHolder<DataSource> pool = beans.resolveNamedBean(DataSource.class);
         beans.registerDependentBean(pool.getBeanName(), BEAN_NAME); // the client needs the pool to release its locks

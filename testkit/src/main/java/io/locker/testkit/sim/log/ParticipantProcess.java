@@ -10,10 +10,10 @@ import io.locker.spi.LogBackend.Entry;
 import io.locker.spi.LogBackend.Snapshot;
 import io.locker.tableclient.LogParticipant;
 import io.locker.tableclient.LogParticipant.Answer;
-import io.locker.tableclient.ReplicaSyncRequest;
-import io.locker.tableclient.ReplicaSyncRequest.Follow;
-import io.locker.tableclient.ReplicaSyncRequest.LoadSnapshot;
-import io.locker.tableclient.ReplicaSyncRequest.SaveSnapshot;
+import io.locker.tableclient.ReplicaIoRequest;
+import io.locker.tableclient.ReplicaIoRequest.Follow;
+import io.locker.tableclient.ReplicaIoRequest.LoadSnapshot;
+import io.locker.tableclient.ReplicaIoRequest.SaveSnapshot;
 import io.locker.testkit.sim.world.CheckedProperty;
 import io.locker.testkit.sim.world.NetworkLink;
 import io.locker.testkit.sim.world.PlantedBug;
@@ -49,8 +49,8 @@ final class ParticipantProcess extends TableClientProcess {
     }
 
     @Override
-    long put(BackendRequest ask) {
-        return machine.ask(ask);
+    long put(BackendRequest request) {
+        return machine.ask(request);
     }
 
     @Override
@@ -82,7 +82,7 @@ final class ParticipantProcess extends TableClientProcess {
 
     @Override
     void act() {
-        for (ReplicaSyncRequest task = machine.nextTask(true, now());
+        for (ReplicaIoRequest task = machine.nextTask(true, now());
                 task != null;
                 task = machine.nextTask(true, now())) {
             run(task);
@@ -151,7 +151,7 @@ final class ParticipantProcess extends TableClientProcess {
                         why -> machine.appendFailed(why, now()));
     }
 
-    private void run(ReplicaSyncRequest task) {
+    private void run(ReplicaIoRequest task) {
         trace.detail(
                 "process does",
                 number(),

@@ -63,7 +63,7 @@ final class SimSharedLog {
         trace.detail("log takes", entry.index(), text);
         entries.add(entry);
         LogEntry read = LogEntryCodec.decode(text);
-        lift(table, entry);
+        raiseTokens(table, entry);
         for (Command command : said(read)) {
             LockTable.CommandResult step = table.apply(entry.time(), command);
             trace.detail("table says", table.grants(), step);
@@ -78,7 +78,7 @@ final class SimSharedLog {
         return entry.commands().isEmpty() ? List.of(new Command.Tick()) : entry.commands();
     }
 
-    private void lift(LockTable lifted, Entry entry) {
+    private void raiseTokens(LockTable lifted, Entry entry) {
         if (entry.epoch() > tableEpoch) {
             tableEpoch = entry.epoch();
             lifted.apply(entry.time(), new Command.RaiseTokens(entry.time()));
@@ -128,7 +128,7 @@ final class SimSharedLog {
         table = new LockTable(madeAt, StateMachineLimits.defaults());
         tableEpoch = 0;
         for (Entry entry : entries) {
-            lift(table, entry);
+            raiseTokens(table, entry);
             said(LogEntryCodec.decode(entry.text())).forEach(command -> table.apply(entry.time(), command));
         }
         ledger.restored(table);

@@ -52,7 +52,7 @@ abstract class TableClientProcess implements CallerProcess {
     abstract void hand(LockName name, LockOperation operation);
 
     /** Hands a question of a session to the machine, and returns its ticket. */
-    abstract long put(BackendRequest ask);
+    abstract long put(BackendRequest request);
 
     /** Nobody waits for the answer any more; says whether it may have been carried out. */
     abstract boolean abandon(long ticket);
@@ -129,7 +129,7 @@ abstract class TableClientProcess implements CallerProcess {
         }
         Claim claim = acquire.claim();
         return new LockOperation.Acquire(
-                new Claim(claim.id(), claim.demand(), ClaimOrigin.NONE, "", claim.together()), acquire.manner());
+                new Claim(claim.id(), claim.demand(), ClaimOrigin.NONE, "", claim.together()), acquire.waitMode());
     }
 
     @Override
@@ -154,9 +154,9 @@ abstract class TableClientProcess implements CallerProcess {
 
     private void keepSessions() {
         for (ClientSession lease : List.copyOf(leases)) {
-            BackendRequest ask = lease.next();
-            if (ask != null) {
-                ask(lease, ask);
+            BackendRequest request = lease.next();
+            if (request != null) {
+                ask(lease, request);
             }
             if (lease.tellsLoss()) {
                 trace.note("session lost", number, lease.id());
@@ -173,8 +173,8 @@ abstract class TableClientProcess implements CallerProcess {
         }
     }
 
-    private void ask(ClientSession lease, BackendRequest ask) {
-        long ticket = put(ask);
+    private void ask(ClientSession lease, BackendRequest request) {
+        long ticket = put(request);
         questions.put(ticket, lease);
         host.after(world.scenario().times().timeout(), () -> {
             if (questions.remove(ticket) != null) {
@@ -185,22 +185,22 @@ abstract class TableClientProcess implements CallerProcess {
     }
 
     private void tell() {
-        for (ClaimUpdate updates : updates()) {
-            trace.note("news", number, updates.id().toString());
-            trace.detail("news", number, updates instanceof ClaimUpdate.Granted granted ? granted.grant() : updates);
-            Caller caller = callers.get(updates.id());
-            if (caller != null && caller.hear(updates)) {
-                callers.remove(updates.id());
+        for (ClaimUpdate update : updates()) {
+            trace.note("update", number, update.id().toString());
+            trace.detail("update", number, update instanceof ClaimUpdate.Granted granted ? granted.grant() : update);
+            Caller caller = callers.get(update.id());
+            if (caller != null && caller.hear(update)) {
+                callers.remove(update.id());
             }
         }
         handOnAnswers();
     }
 
     /** Takes the answer to a question of a session. */
-    final void answered(long ticket, BackendResponse seen) {
+    final void answered(long ticket, BackendResponse response) {
         ClientSession lease = questions.remove(ticket);
         if (lease != null) {
-            lease.answer(seen);
+            lease.answer(response);
         }
     }
 

@@ -10,27 +10,27 @@ final class BuggyStoreRequests {
 
     /** A ticket that stands in the inbox like any other claim. */
     static LockOperation ticket(LockOperation operation) {
-        return operation instanceof LockOperation.Acquire acquire && acquire.manner() == LockOperation.WaitMode.TICKET
+        return operation instanceof LockOperation.Acquire acquire && acquire.waitMode() == LockOperation.WaitMode.TICKET
                 ? new LockOperation.Acquire(acquire.claim(), LockOperation.WaitMode.QUEUE)
                 : operation;
     }
 
     /** A request in which a claim has lost its mode. */
-    static BackendRequest ask(BackendRequest ask) {
-        if (ask instanceof BackendRequest.Post post) {
+    static BackendRequest ask(BackendRequest request) {
+        if (request instanceof BackendRequest.Post post) {
             return new BackendRequest.Post(
                     post.name(),
                     post.requests().stream().map(BuggyStoreRequests::text).toList(),
                     post.wake());
         }
-        if (ask instanceof BackendRequest.Write write) {
+        if (request instanceof BackendRequest.Write write) {
             Swap swap = write.swap();
             String document = swap.document();
             String mangled = document == null ? null : text(document);
             return new BackendRequest.Write(
                     new Swap(swap.name(), swap.expected(), mangled, swap.taken(), swap.wake()), write.release());
         }
-        return ask;
+        return request;
     }
 
     private static String text(String text) {

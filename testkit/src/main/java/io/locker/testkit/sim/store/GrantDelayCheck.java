@@ -28,7 +28,7 @@ final class GrantDelayCheck {
         from = at;
     }
 
-    void changed(LockModel book, long storeTime) {
+    void changed(ObservedLockState book, long storeTime) {
         if (timeline.now() < from) {
             return;
         }

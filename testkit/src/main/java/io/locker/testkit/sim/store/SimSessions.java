@@ -28,7 +28,7 @@ final class SimSessions {
     private Map<String, Session> living = new TreeMap<>();
     private final Map<String, Session> everOpened = new TreeMap<>();
     private final Set<String> everDead = new TreeSet<>();
-    private final DeadSessionCheck burials = new DeadSessionCheck();
+    private final SessionStaysDeadCheck burials = new SessionStaysDeadCheck();
 
     SimSessions(StoreCharacteristics rules, LongSupplier now) {
         this.rules = rules;
@@ -121,7 +121,7 @@ final class SimSessions {
     }
 
     /** Removes those that have not beaten since, and says which are dead, with those that are known to be. */
-    Set<String> buryStill(Map<String, Long> beats, Set<String> known) {
+    Set<String> expireSilent(Map<String, Long> beats, Set<String> known) {
         Set<String> dead = new TreeSet<>(known);
         beats.forEach((id, count) -> {
             Session session = living.get(id);

@@ -92,7 +92,7 @@ final class SimStoreConnection {
     private final BiConsumer<String, LockName> waker;
 
     /** Null in a process that exchanges whole documents, and where another planted bug may change them. */
-    private final @Nullable SimDeltas deltas;
+    private final @Nullable DocumentDeltaChecker deltas;
 
     private RequestConditions fare;
     private long asked;
@@ -102,7 +102,9 @@ final class SimStoreConnection {
         store = world.store();
         waker = world::wake;
         boolean unverified = store.has(PlantedBug.DELTA_UNVERIFIED);
-        deltas = unverified || (process % 2 == 1 && world.rules().bugs().isEmpty()) ? new SimDeltas(!unverified) : null;
+        deltas = unverified || (process % 2 == 1 && world.rules().bugs().isEmpty())
+                ? new DocumentDeltaChecker(!unverified)
+                : null;
         dice = world.dice().split();
         fare = world.scenario().fare();
         this.host = host;
@@ -120,31 +122,34 @@ final class SimStoreConnection {
     }
 
     /** Sends a request; exactly one answer comes, unless the process crashes. */
-    void ask(BackendRequest ask, Consumer<BackendResponse> then, Consumer<BackendResponse> late) {
+    void ask(BackendRequest request, Consumer<BackendResponse> then, Consumer<BackendResponse> late) {
         Consumer<LockException> failed = why -> then.accept(new BackendResponse.Failed(why));
-        if (ask instanceof BackendRequest.FindDeadSessions bury) {
+        if (request instanceof BackendRequest.FindDeadSessions bury) {
             bury(bury.suspects(), dead -> then.accept(new BackendResponse.DeadSessions(dead)), failed);
             return;
         }
-        if (ask instanceof BackendRequest.Heartbeat beat) {
+        if (request instanceof BackendRequest.Heartbeat beat) {
             beat(beat.session(), new Awaited<>(then, failed, late));
             return;
         }
-        UncontendedRelease release = ask instanceof BackendRequest.Write write ? write.release() : null;
+        UncontendedRelease release = request instanceof BackendRequest.Write write ? write.release() : null;
         if (release != null && !store.has(PlantedBug.UNFLUSHED_RELEASE_FORGOTTEN)) {
             releasesOf(release.session()).add(release);
         }
-        boolean harmless = ask instanceof BackendRequest.Read || ask instanceof BackendRequest.CloseSession;
-        if (deltas != null && ask instanceof BackendRequest.Write write) {
+        boolean harmless = request instanceof BackendRequest.Read || request instanceof BackendRequest.CloseSession;
+        if (deltas != null && request instanceof BackendRequest.Write write) {
             deltas.checkSplice(write.swap(), store.kept(write.swap().name()));
         }
-        send(() -> store.handle(ask, process), harmless, new Awaited<>(seen -> receive(ask, seen, then), failed, late));
+        send(
+                () -> store.handle(request, process),
+                harmless,
+                new Awaited<>(response -> receive(request, response, then), failed, late));
     }
 
     /** Hands on an answer, or a later record if the answer does not fit the document that the process knows. */
-    private void receive(BackendRequest ask, BackendResponse seen, Consumer<BackendResponse> then) {
-        if (deltas != null && ask instanceof BackendRequest.Write write) {
-            SwapResult result = ((BackendResponse.Written) seen).result();
+    private void receive(BackendRequest request, BackendResponse response, Consumer<BackendResponse> then) {
+        if (deltas != null && request instanceof BackendRequest.Write write) {
+            SwapResult result = ((BackendResponse.Written) response).result();
             LockName name = write.swap().name();
             if (result.applied()) {
                 deltas.written(name, result.record());
@@ -152,18 +157,19 @@ final class SimStoreConnection {
                 readAgain(name, later -> new BackendResponse.Written(new SwapResult(false, later)), UNAVAILABLE, then);
                 return;
             }
-        } else if (deltas != null && seen instanceof BackendResponse.CurrentRecord current) {
-            LockName name = ask instanceof BackendRequest.Post post ? post.name() : ((BackendRequest.Read) ask).name();
+        } else if (deltas != null && response instanceof BackendResponse.CurrentRecord current) {
+            LockName name =
+                    request instanceof BackendRequest.Post post ? post.name() : ((BackendRequest.Read) request).name();
             if (!deltas.transfer(name, current.record())) {
                 readAgain(
                         name,
                         BackendResponse.CurrentRecord::new,
-                        ask instanceof BackendRequest.Post ? UNKNOWN : UNAVAILABLE,
+                        request instanceof BackendRequest.Post ? UNKNOWN : UNAVAILABLE,
                         then);
                 return;
             }
         }
-        then.accept(seen);
+        then.accept(response);
     }
 
     private void readAgain(
@@ -209,10 +215,10 @@ final class SimStoreConnection {
         send(
                 () -> store.sessions().look(suspects),
                 true,
-                new Awaited<>(found -> buryStill(suspects, found, then, failed), failed, late -> {}));
+                new Awaited<>(found -> expireSilent(suspects, found, then, failed), failed, late -> {}));
     }
 
-    private void buryStill(
+    private void expireSilent(
             Set<String> suspects,
             Map<String, SimSessions.Session> found,
             Consumer<Set<String>> then,
@@ -224,7 +230,7 @@ final class SimStoreConnection {
             then.accept(dead);
             return;
         }
-        send(() -> store.sessions().buryStill(still, dead), true, new Awaited<>(then, failed, late -> {}));
+        send(() -> store.sessions().expireSilent(still, dead), true, new Awaited<>(then, failed, late -> {}));
     }
 
     /** Sends something that happens at the store. Harmless is what may be sent again without thought. */

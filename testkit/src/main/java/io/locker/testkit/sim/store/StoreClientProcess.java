@@ -193,10 +193,10 @@ final class StoreClientProcess implements CallerProcess {
 
     private void pumpSessions() {
         for (ClientSession lease : List.copyOf(leases)) {
-            BackendRequest ask = lease.next();
-            if (ask != null) {
-                trace.detail("process asks", number, ask);
-                link.ask(ask, seen -> answered(lease, seen), lease::lateAnswer);
+            BackendRequest request = lease.next();
+            if (request != null) {
+                trace.detail("process asks", number, request);
+                link.ask(request, response -> answered(lease, response), lease::lateAnswer);
             }
             if (lease.tellsLoss()) {
                 ended(lease);
@@ -208,9 +208,9 @@ final class StoreClientProcess implements CallerProcess {
         }
     }
 
-    private void answered(ClientSession lease, BackendResponse seen) {
-        trace.detail("process sees", number, seen);
-        lease.answer(seen);
+    private void answered(ClientSession lease, BackendResponse response) {
+        trace.detail("process sees", number, response);
+        lease.answer(response);
         pump();
     }
 
@@ -232,23 +232,23 @@ final class StoreClientProcess implements CallerProcess {
     /** Asks a lock client only when it is due, as a client does once its callers have what they want. */
     private void pumpLockClient(StoreLockClient lockClient) {
         long now = host.clock().now();
-        BackendRequest ask = due(lockClient, now) - now > 0 ? null : lockClient.next(now);
+        BackendRequest request = due(lockClient, now) - now > 0 ? null : lockClient.next(now);
         tell(lockClient);
-        if (ask != null) {
-            trace.detail("process asks", number, ask);
+        if (request != null) {
+            trace.detail("process asks", number, request);
             link.ask(
-                    world.rules().has(PlantedBug.MODE_LOST) ? BuggyStoreRequests.ask(ask) : ask,
-                    seen -> answered(lockClient, seen),
+                    world.rules().has(PlantedBug.MODE_LOST) ? BuggyStoreRequests.ask(request) : request,
+                    response -> answered(lockClient, response),
                     late -> {});
         } else if (lockClient.isIdle(now)) {
             lockClients.remove(lockClient.name());
         }
     }
 
-    private void answered(StoreLockClient lockClient, BackendResponse seen) {
-        trace.detail("process sees", number, seen);
+    private void answered(StoreLockClient lockClient, BackendResponse response) {
+        trace.detail("process sees", number, response);
         long now = host.clock().now();
-        lockClient.answer(seen, now);
+        lockClient.answer(response, now);
         boolean released = tell(lockClient);
         if (released && world.rules().has(PlantedBug.REST_LEFT_TO_OTHERS)) {
             rests.put(
@@ -265,17 +265,17 @@ final class StoreClientProcess implements CallerProcess {
     /** Hands on the updates, and says whether a hold was released. */
     private boolean tell(StoreLockClient lockClient) {
         boolean released = false;
-        for (ClaimUpdate updates : lockClient.updates()) {
-            released |= updates instanceof ClaimUpdate.Released;
-            trace.note("news", number, updates.id().toString());
-            trace.detail("news", number, updates instanceof ClaimUpdate.Granted granted ? granted.grant() : updates);
-            Caller caller = callers.get(updates.id());
-            if (caller != null && caller.hear(updates)) {
-                callers.remove(updates.id());
+        for (ClaimUpdate update : lockClient.updates()) {
+            released |= update instanceof ClaimUpdate.Released;
+            trace.note("update", number, update.id().toString());
+            trace.detail("update", number, update instanceof ClaimUpdate.Granted granted ? granted.grant() : update);
+            Caller caller = callers.get(update.id());
+            if (caller != null && caller.hear(update)) {
+                callers.remove(update.id());
             }
-            SimWorkSubmitter submitter = submitters.get(updates.id());
-            if (submitter != null && submitter.hear(updates)) {
-                submitters.remove(updates.id());
+            SimWorkSubmitter submitter = submitters.get(update.id());
+            if (submitter != null && submitter.hear(update)) {
+                submitters.remove(update.id());
             }
         }
         return released;
@@ -292,8 +292,8 @@ final class StoreClientProcess implements CallerProcess {
             if (time - now <= 0) {
                 throw new Violation(
                         CheckedProperty.MACHINE,
-                        "A desk has something to do and does not say what. name=" + lockClient.name() + " process="
-                                + number);
+                        "A lock client has something to do and does not say what. name=" + lockClient.name()
+                                + " process=" + number);
             }
             due = Math.min(due, time);
         }
@@ -349,7 +349,7 @@ final class StoreClientProcess implements CallerProcess {
 
     @Override
     public String toString() {
-        return "process " + number + " leases=" + leases.size() + " desks=" + lockClients.keySet() + " awaited="
+        return "process " + number + " leases=" + leases.size() + " lockClients=" + lockClients.keySet() + " awaited="
                 + callers.keySet();
     }
 

@@ -105,7 +105,7 @@ public final class StoreWorld implements SimulatedWorld {
         }
 
         @Override
-        public void changed(LockModel book) {
+        public void changed(ObservedLockState book) {
             promptness.changed(book, scenario.rules().hasTime() ? storeClock.micros() : 0);
         }
 
@@ -267,7 +267,7 @@ public final class StoreWorld implements SimulatedWorld {
 
     @Override
     public void granted(HoldChecker.Holding holding, CallerProcess client) {
-        LockModel book = ledger.book(holding.name());
+        ObservedLockState book = ledger.book(holding.name());
         promptness.told(holding.name(), holding.claim(), book.grantedAt(holding.claim()));
         fairness.granted(holding.name().value(), holding.token(), book.othersWait(client.number()));
         holds.granted(holding);
@@ -275,7 +275,7 @@ public final class StoreWorld implements SimulatedWorld {
 
     @Override
     public void handedOn(HoldChecker.Holding holding, CallerProcess client) {
-        LockModel book = ledger.book(holding.name());
+        ObservedLockState book = ledger.book(holding.name());
         fairness.granted(holding.name().value(), holding.token(), book.othersWait(client.number()));
         holds.begins(holding);
     }

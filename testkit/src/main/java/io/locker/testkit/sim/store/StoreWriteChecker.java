@@ -31,7 +31,7 @@ final class StoreWriteChecker {
         long now();
 
         /** Something has changed at a lock. */
-        void changed(LockModel book);
+        void changed(ObservedLockState book);
 
         /** The hold with this token was broken. */
         void broken(long token);
@@ -39,7 +39,7 @@ final class StoreWriteChecker {
 
     private final CheckContext around;
     private final boolean refuses;
-    private final Map<LockName, LockModel> books = new LinkedHashMap<>();
+    private final Map<LockName, ObservedLockState> books = new LinkedHashMap<>();
 
     /**
      * Makes an empty ledger.
@@ -52,19 +52,19 @@ final class StoreWriteChecker {
         this.refuses = refuses;
     }
 
-    LockModel book(LockName name) {
-        return books.computeIfAbsent(name, LockModel::new);
+    ObservedLockState book(LockName name) {
+        return books.computeIfAbsent(name, ObservedLockState::new);
     }
 
     void posted(LockName name, InboxEntry entry) {
-        LockModel book = book(name);
+        ObservedLockState book = book(name);
         book.inbox.add(entry);
         changed(book, book.state);
     }
 
     /** The store has gone back to earlier records. */
     void restored(Map<String, LockRecord> records) {
-        for (LockModel book : books.values()) {
+        for (ObservedLockState book : books.values()) {
             LockRecord record = records.getOrDefault(book.name.value(), LockRecord.ABSENT);
             book.inbox.clear();
             book.inbox.addAll(record.inbox());
@@ -72,7 +72,7 @@ final class StoreWriteChecker {
         }
     }
 
-    private void changed(LockModel book, LockState next) {
+    private void changed(ObservedLockState book, LockState next) {
         book.changed(next, around.now());
         around.changed(book);
     }
@@ -85,7 +85,7 @@ final class StoreWriteChecker {
 
     /** A write was carried out for a process, and left a record behind. */
     void written(Swap swap, LockRecord after, int process) {
-        LockModel book = book(swap.name());
+        ObservedLockState book = book(swap.name());
         List<InboxRequest> taken = book.take(swap.taken().ids());
         if (!after.inbox().equals(book.inbox)) {
             throw new Violation(
@@ -119,7 +119,7 @@ final class StoreWriteChecker {
         return inbox.stream().map(entry -> InboxRequest.decode(entry.request())).toList();
     }
 
-    private void checkTokens(LockModel book, LockState present) {
+    private void checkTokens(ObservedLockState book, LockState present) {
         LockState old = book.state;
         List<Grant> fresh = new ArrayList<>();
         for (Grant grant : present.grants()) {

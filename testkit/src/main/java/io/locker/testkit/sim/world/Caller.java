@@ -220,20 +220,20 @@ public final class Caller {
         ClaimId id = new ClaimId(session.id(), session.nextClaim());
         claim = id;
         become(State.WAITING);
-        LockOperation.WaitMode manner = world.habits().manner(dice);
-        awaitsNumber = manner == LockOperation.WaitMode.TICKET && together.isEmpty();
-        if (manner != LockOperation.WaitMode.TRY && dice.chance(world.habits().impatient())) {
+        LockOperation.WaitMode waitMode = world.habits().waitMode(dice);
+        awaitsNumber = waitMode == LockOperation.WaitMode.TICKET && together.isEmpty();
+        if (waitMode != LockOperation.WaitMode.TRY && dice.chance(world.habits().impatient())) {
             later(world.habits().patience(dice), this::withdraw);
         }
         String actor = world.has(PlantedBug.DEADLOCK_UNNOTICED) ? "" : "caller-" + number;
         boolean mayKeep = demand.isExclusive() && together.isEmpty() && whenIdle == null && !awaitsNumber;
         kept = mayKeep && SimKeptLock.isChosen(id) ? new SimKeptLock(this) : null;
-        ask(new ClaimOrigin("", "", actor), manner);
+        ask(new ClaimOrigin("", "", actor), waitMode);
     }
 
-    private void ask(ClaimOrigin origin, LockOperation.WaitMode manner) {
+    private void ask(ClaimOrigin origin, LockOperation.WaitMode waitMode) {
         Claim asked = new Claim(claim(), demand, kept == null ? origin : origin.kept(claim()), "", together);
-        client.want(lock.name(), new LockOperation.Acquire(asked, manner), this);
+        client.want(lock.name(), new LockOperation.Acquire(asked, waitMode), this);
     }
 
     /** Releases a kept grant whose tokens are spent, and tries for the next. */
@@ -267,40 +267,40 @@ public final class Caller {
     /**
      * Hears updates about a claim.
      *
-     * @param updates what happened
+     * @param update what happened
      * @return whether there will be no more about that claim
      */
-    public boolean hear(ClaimUpdate updates) {
-        if (claim == null || !claim.equals(updates.id())) {
-            return !(updates instanceof ClaimUpdate.Queued
-                    || updates instanceof ClaimUpdate.Contended
-                    || updates instanceof ClaimUpdate.Granted);
+    public boolean hear(ClaimUpdate update) {
+        if (claim == null || !claim.equals(update.id())) {
+            return !(update instanceof ClaimUpdate.Queued
+                    || update instanceof ClaimUpdate.Contended
+                    || update instanceof ClaimUpdate.Granted);
         }
-        if (updates instanceof ClaimUpdate.Queued queued) {
+        if (update instanceof ClaimUpdate.Queued queued) {
             numbered(queued.number());
         }
-        if (updates instanceof ClaimUpdate.Granted granted) {
+        if (update instanceof ClaimUpdate.Granted granted) {
             numbered(granted.number());
             granted(granted.grant().token());
             return state == State.IDLE;
         }
-        boolean failure = updates instanceof ClaimUpdate.Refused || updates instanceof ClaimUpdate.Failed;
-        if (updates instanceof ClaimUpdate.Converted converted) {
+        boolean failure = update instanceof ClaimUpdate.Refused || update instanceof ClaimUpdate.Failed;
+        if (update instanceof ClaimUpdate.Converted converted) {
             work.converted(converted.grant().claim().demand(), converted.grant().token());
             return false;
         }
         if (failure) {
             work.convertsNoMore();
         }
-        if (updates instanceof ClaimUpdate.Busy && state == State.WAITING) {
+        if (update instanceof ClaimUpdate.Busy && state == State.WAITING) {
             world.busy(lock.name(), claim, since);
         }
-        if (updates instanceof ClaimUpdate.Contended && kept != null) {
+        if (update instanceof ClaimUpdate.Contended && kept != null) {
             kept.recalled();
         }
-        boolean about = updates instanceof ClaimUpdate.Queued
-                || updates instanceof ClaimUpdate.Contended
-                || updates instanceof ClaimUpdate.Done;
+        boolean about = update instanceof ClaimUpdate.Queued
+                || update instanceof ClaimUpdate.Contended
+                || update instanceof ClaimUpdate.Done;
         if (about || (failure && wasGranted)) {
             return false;
         }

@@ -85,7 +85,7 @@ public record CallerHabits(Pace pace, int impatient, int breaks, int together, i
         return dice.below(MOST_WORKS + 1);
     }
 
-    LockOperation.WaitMode manner(SeededRandom dice) {
+    LockOperation.WaitMode waitMode(SeededRandom dice) {
         int chance = dice.below(10);
         if (chance < 2) {
             return LockOperation.WaitMode.TRY;

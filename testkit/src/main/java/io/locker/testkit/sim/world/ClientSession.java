@@ -67,22 +67,24 @@ public final class ClientSession implements HoldChecker.Validity {
             return null;
         }
         long now = clock.now();
-        BackendRequest ask = keeper.next(now);
-        sentAt = ask instanceof BackendRequest.Heartbeat || ask instanceof BackendRequest.OpenSession ? now : sentAt;
-        return ask;
+        BackendRequest request = keeper.next(now);
+        sentAt = request instanceof BackendRequest.Heartbeat || request instanceof BackendRequest.OpenSession
+                ? now
+                : sentAt;
+        return request;
     }
 
     /**
      * Takes the answer to what {@link #next} said.
      *
-     * @param seen the answer
+     * @param response the answer
      */
-    public void answer(BackendResponse seen) {
-        keeper.answer(seen, clock.now());
-        if (seen instanceof BackendResponse.Alive answer && !answer.alive()) {
+    public void answer(BackendResponse response) {
+        keeper.answer(response, clock.now());
+        if (response instanceof BackendResponse.Alive answer && !answer.alive()) {
             believed = clock.now();
         }
-        if (seen instanceof BackendResponse.Alive answer && answer.alive()) {
+        if (response instanceof BackendResponse.Alive answer && answer.alive()) {
             if (bugs.contains(PlantedBug.LEASE_FROM_REPLY)) {
                 believed = clock.now() + length - margin;
             } else if (bugs.contains(PlantedBug.NO_MARGIN)) {
@@ -102,11 +104,11 @@ public final class ClientSession implements HoldChecker.Validity {
     /**
      * Takes an answer that came after it was given up: to what was sent last, if that is the bug.
      *
-     * @param seen the answer
+     * @param response the answer
      */
-    public void lateAnswer(BackendResponse seen) {
+    public void lateAnswer(BackendResponse response) {
         if (bugs.contains(PlantedBug.LEASE_FROM_RETRY)
-                && seen instanceof BackendResponse.Alive answer
+                && response instanceof BackendResponse.Alive answer
                 && answer.alive()) {
             believed = sentAt + length - margin;
         }

@@ -61,30 +61,30 @@ final class CrowdTest {
         }
 
         void pump() {
-            BackendRequest ask = lockClient.next(crowd.timeline.now());
+            BackendRequest request = lockClient.next(crowd.timeline.now());
             hear();
-            if (ask != null) {
+            if (request != null) {
                 trips += placed ? 0 : 1;
                 crowd.timeline.after(crowd.oneWay(), () -> {
-                    BackendResponse seen = crowd.store.handle(ask, number);
-                    crowd.timeline.after(crowd.oneWay(), () -> sees(seen));
+                    BackendResponse response = crowd.store.handle(request, number);
+                    crowd.timeline.after(crowd.oneWay(), () -> sees(response));
                 });
             }
         }
 
-        private void sees(BackendResponse seen) {
-            lockClient.answer(seen, crowd.timeline.now());
+        private void sees(BackendResponse response) {
+            lockClient.answer(response, crowd.timeline.now());
             hear();
             pump();
         }
 
         private void hear() {
-            for (ClaimUpdate updates : lockClient.updates()) {
-                placed |= updates instanceof ClaimUpdate.Queued || updates instanceof ClaimUpdate.Granted;
-                if (updates instanceof ClaimUpdate.Granted) {
+            for (ClaimUpdate update : lockClient.updates()) {
+                placed |= update instanceof ClaimUpdate.Queued || update instanceof ClaimUpdate.Granted;
+                if (update instanceof ClaimUpdate.Granted) {
                     lockClient.want(new LockOperation.Release(id, 0), crowd.timeline.now());
                 }
-                done |= updates instanceof ClaimUpdate.Released;
+                done |= update instanceof ClaimUpdate.Released;
             }
         }
     }
@@ -140,7 +140,7 @@ final class CrowdTest {
         }
 
         @Override
-        public void changed(LockModel book) {
+        public void changed(ObservedLockState book) {
             // Only the ledger's own checks count here.
         }
 
@@ -188,8 +188,8 @@ final class CrowdTest {
 
         private static void ask(Crowd crowd, StoreLockClient holder) {
             long now = crowd.timeline.now();
-            for (BackendRequest ask = holder.next(now); ask != null; ask = holder.next(now)) {
-                holder.answer(crowd.store.handle(ask, CLIENTS), now);
+            for (BackendRequest request = holder.next(now); request != null; request = holder.next(now)) {
+                holder.answer(crowd.store.handle(request, CLIENTS), now);
             }
         }
     }

@@ -1,0 +1,153 @@
+package io.locker.jdbc.postgresql;
+
+import java.sql.Array;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLWarning;
+import java.sql.Statement;
+import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+import org.postgresql.PGConnection;
+import org.postgresql.PGStatement;
+import org.postgresql.util.PSQLWarning;
+
+/** Statements on one borrowed connection: each is one round trip, and a transaction of its own. */
+final class PostgresStatementRunner {
+    private static final String BEGIN = "begin isolation level read committed; ";
+    private static final String COMMIT = "; commit";
+
+    /** The source file of PostgreSQL in which a commit waits for standbys. */
+    private static final String SYNCHRONOUS_REPLICATION = "syncrep.c";
+
+    /** Reads the present row of a result. */
+    interface Row<T> {
+        T read(ResultSet row) throws SQLException;
+    }
+
+    /**
+     * What is known of the connections.
+     *
+     * @param pooled whether a pooler may stand between, which loses prepared statements
+     * @param otherIsolation whether transactions would begin with another isolation than READ COMMITTED
+     */
+    record ConnectionTraits(boolean pooled, boolean otherIsolation) {}
+
+    private final Connection connection;
+    private final ConnectionTraits waitMode;
+
+    PostgresStatementRunner(Connection connection, ConnectionTraits waitMode) {
+        this.connection = connection;
+        this.waitMode = waitMode;
+    }
+
+    /** Returns all rows. */
+    <T> List<T> all(Row<T> row, String sql, @Nullable Object... values) throws SQLException {
+        String whole = waitMode.otherIsolation ? BEGIN + sql + COMMIT : sql;
+        try (PreparedStatement statement = connection.prepareStatement(whole)) {
+            if (waitMode.pooled && statement.isWrapperFor(PGStatement.class)) {
+                statement.unwrap(PGStatement.class).setPrepareThreshold(0);
+            }
+            for (int i = 0; i < values.length; i++) {
+                set(statement, i + 1, values[i]);
+            }
+            List<T> rows = rows(statement, row);
+            refuseUnconfirmed(statement);
+            return rows;
+        } catch (SQLException e) {
+            if (waitMode.otherIsolation) {
+                rollBack(e);
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Who ends the wait for a synchronous standby ends it with a commit that is on this server alone, and with a
+     * warning. Its text is in the language of the server; where in the server it comes from is not.
+     */
+    private static void refuseUnconfirmed(Statement statement) throws SQLException {
+        for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+            if (warning instanceof PSQLWarning said
+                    && said.getServerErrorMessage() != null
+                    && SYNCHRONOUS_REPLICATION.equals(
+                            said.getServerErrorMessage().getFile())) {
+                throw new SQLException(said.getMessage(), PostgresErrors.UNCONFIRMED);
+            }
+        }
+    }
+
+    /** Whether the server itself is at the other end: a pooler greets with the number of a process that is none. */
+    boolean isDirect() throws SQLException {
+        int process = one(row -> row.getInt(1), "select pg_backend_pid()");
+        return connection.isWrapperFor(PGConnection.class)
+                && connection.unwrap(PGConnection.class).getBackendPID() == process;
+    }
+
+    /** Returns the one row that a function answers. */
+    <T> T one(Row<T> row, String sql, @Nullable Object... values) throws SQLException {
+        List<T> rows = all(row, sql, values);
+        if (rows.size() != 1) {
+            throw new SQLException("The server answered another number of rows than one. rows=" + rows.size());
+        }
+        return rows.get(0);
+    }
+
+    private static <T> List<T> rows(PreparedStatement statement, Row<T> row) throws SQLException {
+        boolean isResult = statement.execute();
+        while (!isResult && statement.getUpdateCount() >= 0) {
+            isResult = statement.getMoreResults();
+        }
+        List<T> rows = new ArrayList<>();
+        try (ResultSet result = statement.getResultSet()) {
+            while (result != null && result.next()) {
+                rows.add(row.read(result));
+            }
+        }
+        return rows;
+    }
+
+    private void set(PreparedStatement statement, int at, @Nullable Object value) throws SQLException {
+        if (value == null) {
+            statement.setNull(at, Types.VARCHAR);
+        } else if (value instanceof String[] texts) {
+            statement.setArray(at, connection.createArrayOf("text", texts));
+        } else if (value instanceof Long[] numbers) {
+            statement.setArray(at, connection.createArrayOf("int8", numbers));
+        } else {
+            statement.setObject(at, value);
+        }
+    }
+
+    private void rollBack(SQLException cause) {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("rollback");
+        } catch (SQLException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    /** Writes texts as the literal of an array, which can be one element of another array whatever its length. */
+    static String arrayLiteral(Collection<String> texts) {
+        StringJoiner literal = new StringJoiner(",", "{", "}");
+        texts.forEach(text -> literal.add('"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"'));
+        return literal.toString();
+    }
+
+    /** Reads an array of texts; none if it is null. */
+    static String[] texts(ResultSet row, int column) throws SQLException {
+        Array array = row.getArray(column);
+        return array == null ? new String[0] : (String[]) array.getArray();
+    }
+
+    /** Reads an array of numbers; none if it is null. */
+    static Long[] numbers(ResultSet row, int column) throws SQLException {
+        Array array = row.getArray(column);
+        return array == null ? new Long[0] : (Long[]) array.getArray();
+    }
+}

@@ -1,0 +1,69 @@
+package io.locker.nis;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * The secret of all clients, from which they derive the passwords of the accounts. A password depends on what the
+ * account holds, so yppasswdd's check of the old password compares the content: that makes its update a
+ * compare-and-set.
+ */
+final class AccountPasswordDeriver {
+    private static final String HMAC = "HmacSHA256";
+    private static final int SHORTEST = 32;
+    private static final int LONGEST = 4096;
+    private static final int PASSWORD_BYTES = 16;
+
+    private final SecretKeySpec key;
+
+    private AccountPasswordDeriver(String secret) {
+        key = new SecretKeySpec(secret.getBytes(StandardCharsets.ISO_8859_1), HMAC);
+    }
+
+    /** Reads the secret, without white space at its ends; throws IllegalArgumentException if the file has none. */
+    static AccountPasswordDeriver read(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(LONGEST + 1);
+            String secret = new String(bytes, StandardCharsets.ISO_8859_1).strip();
+            if (secret.length() < SHORTEST || bytes.length > LONGEST) {
+                throw new IllegalArgumentException("A secret has " + SHORTEST + " to " + LONGEST
+                        + " characters; openssl rand -base64 48 makes one. file=" + file);
+            }
+            return new AccountPasswordDeriver(secret);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("The secret cannot be read. file=" + file + " detail=" + e, e);
+        }
+    }
+
+    /** The password that an account has while it has this GECOS field. */
+    String password(PasswdEntry entry) {
+        return mac("password:" + entry.name() + ":" + entry.gecos());
+    }
+
+    /** The hash of that password. No password is used twice, so one salt does for all. */
+    String passwordHash(PasswdEntry entry) {
+        return Sha256Crypt.hash(password(entry), "locker");
+    }
+
+    /** A text that tells one secret from another, and that anybody may see. */
+    String fingerprint() {
+        return mac("fingerprint");
+    }
+
+    private String mac(String text) {
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(key);
+            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)), 0, PASSWORD_BYTES);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("This Java has no " + HMAC + ".", e);
+        }
+    }
+}

@@ -1,0 +1,246 @@
+package io.locker.zookeeper;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.zookeeper.ZooKeeperConnection.Reply;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.SetDataRequest;
+
+/**
+ * Commits lists of operations, each all or nothing. What threads submit while a multi is under way goes into the next
+ * multi together.
+ *
+ * <p>Every multi ends with a write to the clock znode, whose stat tells the zxid and the leader's time.
+ *
+ * <p>A multi cannot both write and read. But ZooKeeper handles the requests of a session in order, so reads that are
+ * sent right behind a transaction see it, and cost no further round trip.
+ */
+final class ZooKeeperTxnBatcher {
+    /** A server drops the connection at a request above jute.maxbuffer, by default 1 MiB. */
+    private static final int MAX_BYTES = 1_000_000;
+
+    /** An operation without its path and data: header, version, ACL. */
+    private static final int OP_BYTES = 100;
+
+    private final ZooKeeperConnection connection;
+    private final Op tick;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Queue<Pending> waiting = new ArrayDeque<>();
+    private boolean sending;
+
+    /**
+     * A committed transaction.
+     *
+     * @param results what each operation returned, the write to the clock last
+     * @param reads what the reads behind it returned; empty if they failed for another reason than an absent znode
+     */
+    record Commit(List<OpResult> results, List<OpResult> reads) {
+        Stat stat(int operation) {
+            return ((OpResult.SetDataResult) results.get(operation)).getStat();
+        }
+
+        long zxid() {
+            return stat(results.size() - 1).getMzxid();
+        }
+
+        long millis() {
+            return stat(results.size() - 1).getMtime();
+        }
+    }
+
+    private record Pending(
+            ZooKeeper client, List<Op> ops, List<Op> reads, long bytes, CompletableFuture<Reply> reply) {}
+
+    ZooKeeperTxnBatcher(ZooKeeperConnection connection, ZnodeLayout layout) {
+        this.connection = connection;
+        tick = Op.setData(layout.clock(), new byte[0], ZnodeLayout.ANY_VERSION);
+    }
+
+    /**
+     * Sends a transaction once.
+     *
+     * @return empty if it met a conflict, and changed nothing
+     * @throws OutcomeUnknownException if no answer came
+     */
+    Optional<Commit> commit(List<Op> ops, long deadline) {
+        return commitAndRead(ops, List.of(), deadline);
+    }
+
+    /** As {@link #commit}, with reads behind the transaction. */
+    Optional<Commit> commitAndRead(List<Op> ops, List<Op> reads, long deadline) {
+        Reply reply = connection.send(deadline, submission(ops, reads));
+        if (ZooKeeperErrors.isUnanswered(reply.code())) {
+            throw new OutcomeUnknownException(
+                    "ZooKeeper did not answer a write, which may have been made. address=" + connection.address()
+                            + " code=" + reply.code(),
+                    null);
+        }
+        return outcome(ops, reply);
+    }
+
+    /** As {@link #commit}, for a transaction that does no harm if it is made twice. */
+    Optional<Commit> commitIdempotent(List<Op> ops, long deadline) {
+        return outcome(ops, connection.sendIdempotent(deadline, submission(ops, List.of())));
+    }
+
+    /**
+     * Makes the next read linearizable. ZooKeeper's sync does not: it asks no majority, so a deposed leader answers it.
+     */
+    Commit barrier(long deadline) {
+        return barrierAndRead(List.of(), deadline);
+    }
+
+    Commit barrierAndRead(List<Op> reads, long deadline) {
+        return outcome(List.of(), connection.sendIdempotent(deadline, submission(List.of(), reads)))
+                .orElseThrow(() -> ZooKeeperErrors.refused(Code.NONODE, connection.address()));
+    }
+
+    private Optional<Commit> outcome(List<Op> ops, Reply reply) {
+        if (reply.code() == Code.OK) {
+            List<OpResult> all = reply.results();
+            int writes = ops.size() + 1;
+            return Optional.of(new Commit(all.subList(0, writes), all.subList(writes, all.size())));
+        }
+        if (ZooKeeperErrors.isConflict(reply.code()) && !clockIsMissing(reply.results())) {
+            return Optional.empty();
+        }
+        throw ZooKeeperErrors.refused(reply.code(), connection.address());
+    }
+
+    private static boolean clockIsMissing(List<OpResult> results) {
+        return !results.isEmpty()
+                && results.get(results.size() - 1) instanceof OpResult.ErrorResult last
+                && last.getErr() == Code.NONODE.intValue();
+    }
+
+    private BiConsumer<ZooKeeper, CompletableFuture<Reply>> submission(List<Op> ops, List<Op> reads) {
+        long bytes = bytes(ops);
+        if (bytes > MAX_BYTES) {
+            throw BackendUnavailableException.lasting(
+                    "The write is too large for ZooKeeper; use fewer or smaller claims. bytes=" + bytes + " limit="
+                            + MAX_BYTES,
+                    null);
+        }
+        return (client, reply) -> submit(new Pending(client, ops, reads, bytes, reply));
+    }
+
+    /** Estimates the room that operations take in a request. */
+    static long bytes(List<Op> ops) {
+        return ops.stream()
+                .mapToLong(op -> (long) OP_BYTES + op.getPath().length() + dataBytes(op))
+                .sum();
+    }
+
+    private static int dataBytes(Op op) {
+        Object request = op.toRequestRecord();
+        if (request instanceof CreateRequest create) {
+            return create.getData().length;
+        }
+        return request instanceof SetDataRequest set ? set.getData().length : 0;
+    }
+
+    private void submit(Pending transaction) {
+        lock.lock();
+        try {
+            waiting.add(transaction);
+            if (sending) {
+                return;
+            }
+            sending = true;
+        } finally {
+            lock.unlock();
+        }
+        sendNextBatch();
+    }
+
+    private void sendNextBatch() {
+        List<Pending> batch = takeBatch();
+        if (!batch.isEmpty()) {
+            send(batch, this::sendNextBatch);
+        }
+    }
+
+    private List<Pending> takeBatch() {
+        lock.lock();
+        try {
+            waiting.removeIf(timedOut -> timedOut.reply().isDone());
+            List<Pending> batch = new ArrayList<>();
+            long bytes = 0;
+            while (!waiting.isEmpty() && bytes + waiting.element().bytes() <= MAX_BYTES) {
+                bytes += waiting.element().bytes();
+                batch.add(waiting.remove());
+            }
+            sending = !batch.isEmpty();
+            return batch;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void send(List<Pending> batch, Runnable afterwards) {
+        List<Op> ops = new ArrayList<>();
+        batch.forEach(transaction -> ops.addAll(transaction.ops()));
+        ops.add(tick);
+        ZooKeeper client = batch.get(0).client();
+        List<CompletableFuture<List<OpResult>>> reads = new ArrayList<>();
+        batch.forEach(transaction -> reads.add(new CompletableFuture<>()));
+        ZooKeeperConnection.multi(client, ops, reply -> {
+            try {
+                deliver(batch, reply, reads);
+            } finally {
+                afterwards.run();
+            }
+        });
+        for (int i = 0; i < batch.size(); i++) {
+            sendReads(client, batch.get(i).reads(), reads.get(i));
+        }
+    }
+
+    private static void sendReads(ZooKeeper client, List<Op> reads, CompletableFuture<List<OpResult>> found) {
+        if (reads.isEmpty()) {
+            found.complete(List.of());
+        } else {
+            ZooKeeperConnection.multi(
+                    client,
+                    reads,
+                    reply -> found.complete(
+                            reply.code() == Code.OK || reply.code() == Code.NONODE ? reply.results() : List.of()));
+        }
+    }
+
+    private void deliver(List<Pending> batch, Reply reply, List<CompletableFuture<List<OpResult>>> reads) {
+        List<OpResult> all = reply.results();
+        int from = 0;
+        for (int i = 0; i < batch.size(); i++) {
+            Pending transaction = batch.get(i);
+            if (reply.code() == Code.OK) {
+                List<OpResult> own = new ArrayList<>(
+                        all.subList(from, from + transaction.ops().size()));
+                from += own.size();
+                own.add(all.get(all.size() - 1));
+                CompletableFuture<?> unused = reads.get(i).thenAccept(found -> {
+                    own.addAll(found);
+                    transaction.reply().complete(new Reply(Code.OK, own));
+                });
+            } else if (batch.size() == 1 || all.isEmpty()) {
+                transaction.reply().complete(reply);
+            } else {
+                // The server rolled back all of the multi for the sake of one; each gets an answer of its own.
+                send(List.of(transaction), () -> {});
+            }
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package io.locker.cli.run;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.Hold;
+import io.locker.api.LockException;
+import io.locker.api.LockTimeoutException;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.cli.run.RunEvent.Granted;
+import io.locker.cli.run.RunEvent.NotGranted;
+import io.locker.cli.run.RunEvent.Seen;
+import io.locker.cli.run.RunEvent.Signalled;
+import io.locker.cli.run.RunOptions.ChildOptions;
+import io.locker.cli.run.RunOptions.Claim;
+import io.locker.cli.support.CommandException;
+import io.locker.cli.support.ConnectionSettings;
+import io.locker.cli.support.RetryDeadline;
+import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Taking the lock: at once if it is free; else by waiting in the queue, telling how it goes, standing in it again when
+ * the place was lost, and leaving it on a signal.
+ */
+final class LockAcquirer {
+    private static final int LONGEST_PURPOSE = 200;
+    /** Between one attempt to stand in line and the next, if the first failed at once. */
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private final LockTarget target;
+    private final RunOptions options;
+    private final BlockingQueue<RunEvent> events;
+    private final RetryDeadline retryDeadline;
+    private final WaitProgress line;
+    private boolean isInLine;
+
+    LockAcquirer(LockTarget target, RunOptions options, BlockingQueue<RunEvent> events, RetryDeadline retryDeadline) {
+        this.target = target;
+        this.options = options;
+        this.events = events;
+        this.retryDeadline = retryDeadline;
+        this.line = new WaitProgress(ConnectionSettings.holder(), options.care().quiet());
+    }
+
+    /**
+     * Takes the lock.
+     *
+     * @param signals told when the queue is attended to
+     * @return the hold
+     * @throws CommandException if a signal came, or the lock is busy
+     * @throws LockException if the backend failed or refused
+     * @throws InterruptedException if interrupted
+     */
+    Hold take(SignalListener signals) throws InterruptedException {
+        try {
+            Hold hold = target.acquire(how().waitAtMost(Duration.ZERO));
+            signals.attend();
+            return hold;
+        } catch (LockTimeoutException busy) {
+            signals.attend();
+            Claim claim = options.claim();
+            if (Duration.ZERO.equals(claim.longestWait())) {
+                throw conflict(busy);
+            }
+            refuseToWaitForOneself(busy);
+            isInLine = true;
+            line.show(busy.seen());
+            return waitInLine();
+        } catch (BackendUnavailableException | OutcomeUnknownException away) {
+            signals.attend();
+            if (isOver() || !RetryDeadline.mayPass(away)) {
+                throw away;
+            }
+            return waitInLine();
+        }
+    }
+
+    private AcquireOptions how() {
+        return AcquireOptions.defaults()
+                .holdAtLeast(options.claim().holdAtLeast())
+                .purpose(purpose(options.command().get(0)));
+    }
+
+    /** The name of the command, without its directory and what a purpose must not have. */
+    private static String purpose(String command) {
+        StringBuilder name = new StringBuilder();
+        command.substring(command.lastIndexOf('/') + 1)
+                .codePoints()
+                .map(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE ? '?' : c)
+                .takeWhile(c -> name.length() + Character.charCount(c) <= LONGEST_PURPOSE)
+                .forEach(name::appendCodePoint);
+        return name.toString();
+    }
+
+    private Hold waitInLine() throws InterruptedException {
+        QuitSignalListener.begin(events);
+        Thread looking = new Thread(this::keepLooking, "locker-look");
+        looking.setDaemon(true);
+        looking.start();
+        try {
+            return waitAgainAndAgain();
+        } finally {
+            looking.interrupt();
+            line.clear();
+        }
+    }
+
+    /**
+     * Whoever stood still for longer than its lease, or could not reach the store for so long, has no place in the
+     * queue any more: it gets a new one for as long as it may wait, and looks once more when it may wait no longer.
+     */
+    private Hold waitAgainAndAgain() throws InterruptedException {
+        while (true) {
+            long asked = System.nanoTime();
+            try {
+                return awaitTurn();
+            } catch (BackendUnavailableException | OutcomeUnknownException lost) {
+                if (!RetryDeadline.mayPass(lost) || (isOver() && !isInLine)) {
+                    throw lost;
+                }
+                if (isOver()) {
+                    return lastLook();
+                }
+                line.clear();
+                retryDeadline.tell(
+                        isInLine
+                                ? "The place in line was lost, and a new one at the end is taken. name="
+                                        + options.name() + ": " + lost.getMessage()
+                                : "The backend does not answer, and is asked again. name=" + options.name() + ": "
+                                        + lost.getMessage());
+                isInLine = false;
+                SignalListener.pauseUntil(soonest(asked + PAUSE.toNanos()), events);
+            }
+        }
+    }
+
+    private boolean isOver() {
+        Long end = retryDeadline.end();
+        return end != null && System.nanoTime() - end >= 0;
+    }
+
+    private long soonest(long time) {
+        Long end = retryDeadline.end();
+        return end != null && end - time < 0 ? end : time;
+    }
+
+    /** Waits without a limit of the client's own, which would not tell that a place in line was lost. */
+    private Hold awaitTurn() throws InterruptedException {
+        CompletableFuture<Hold> turn = target.acquireAsync(how());
+        CompletableFuture<Hold> unused = turn.whenComplete(
+                (hold, failure) -> events.add(failure == null ? new Granted(hold) : new NotGranted(unwrap(failure))));
+        while (true) {
+            Long end = retryDeadline.end();
+            RunEvent next = end == null
+                    ? events.take()
+                    : events.poll(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+            if (next == null && turn.cancel(true)) {
+                events.removeIf(NotGranted.class::isInstance);
+                return lastLook();
+            } else if (next instanceof Granted granted) {
+                return granted.hold();
+            } else if (next instanceof NotGranted refused) {
+                throw failure(refused.why());
+            } else if (next instanceof Signalled signal) {
+                SignalListener.endSoon(signal);
+                turn.cancel(true);
+                throw SignalListener.endedBy(signal);
+            } else if (next instanceof Seen seen) {
+                line.show(seen.info());
+            }
+        }
+    }
+
+    private Hold lastLook() throws InterruptedException {
+        isInLine = false;
+        try {
+            return target.acquire(how().waitAtMost(Duration.ZERO));
+        } catch (LockTimeoutException late) {
+            throw conflict(late);
+        }
+    }
+
+    /** A look may take long, and the main thread must hear signals; so it is done on a thread of its own. */
+    private void keepLooking() {
+        try {
+            while (true) {
+                TimeUnit.MILLISECONDS.sleep(line.interval().toMillis());
+                try {
+                    events.add(new Seen(target.inspect()));
+                } catch (LockException e) {
+                    // The claim itself will say what is wrong.
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** A command under a lock that asks for the same lock would wait for its own end. */
+    private void refuseToWaitForOneself(LockTimeoutException busy) {
+        String above = System.getenv("LOCKER_SESSION");
+        if (!options.claim().share().isSemaphore()
+                && above != null
+                && busy.seen().holders().stream()
+                        .anyMatch(holder -> holder.session().equals(above))) {
+            throw new CommandException(
+                    options.care().conflictExitCode(),
+                    "The lock is held by the locker run that this command runs under. name=" + options.name());
+        }
+    }
+
+    private RuntimeException failure(Throwable why) {
+        if (why instanceof LockTimeoutException late) {
+            return conflict(late);
+        }
+        return why instanceof RuntimeException known ? known : new IllegalStateException(why);
+    }
+
+    private CommandException conflict(LockTimeoutException busy) {
+        ChildOptions care = options.care();
+        return new CommandException(care.conflictExitCode(), care.quiet() ? "" : String.valueOf(busy.getMessage()));
+    }
+
+    private static Throwable unwrap(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure instanceof CompletionException && cause != null ? cause : failure;
+    }
+}

@@ -1,0 +1,92 @@
+package io.locker.cli.run;
+
+import io.locker.cli.run.RunEvent.Signalled;
+import io.locker.cli.support.CommandException;
+import io.locker.cli.support.ExitCode;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The signals that people and supervisors send to a command, put into the queue of the main thread.
+ *
+ * <p>Until the main thread attends to its queue it may be stuck in a call to the backend. So long a signal ends this
+ * process all the same, after a short grace; nothing of it can outlive its session.
+ */
+final class SignalListener {
+    private static final List<String> HEARD = List.of("TERM", "INT", "HUP", "USR1", "USR2");
+    private static final long GRACE_MILLIS = 1000;
+
+    private final Queue<RunEvent> events;
+    private final CountDownLatch attended = new CountDownLatch(1);
+
+    private SignalListener(Queue<RunEvent> events) {
+        this.events = events;
+    }
+
+    /** Hears signals from now on. QUIT, which the JVM keeps for itself, is heard by {@link QuitSignalListener}. */
+    static SignalListener startListening(Queue<RunEvent> events) {
+        SignalListener signals = new SignalListener(events);
+        for (String name : HEARD) {
+            JdkSignals.handle(name, number -> signals.receive(new Signalled(name, number, System.nanoTime())));
+        }
+        return signals;
+    }
+
+    /** The main thread takes what happens out of its queue from now on. */
+    void attend() {
+        attended.countDown();
+    }
+
+    private void receive(Signalled signal) {
+        events.add(signal);
+        try {
+            if (!attended.await(GRACE_MILLIS, TimeUnit.MILLISECONDS)) {
+                Runtime.getRuntime().halt(ExitCode.ofSignal(signal.number()));
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Lets time pass while the lock is not had yet.
+     *
+     * @throws CommandException if a signal came: it ends this process
+     */
+    static void pauseUntil(long end, BlockingQueue<RunEvent> events) throws InterruptedException {
+        for (long left = end - System.nanoTime(); left > 0; left = end - System.nanoTime()) {
+            if (events.poll(left, TimeUnit.NANOSECONDS) instanceof Signalled signal) {
+                endSoon(signal);
+                throw endedBy(signal);
+            }
+        }
+    }
+
+    /** What ends this process without a word, as its signal would. */
+    static CommandException endedBy(Signalled signal) {
+        return new CommandException(ExitCode.ofSignal(signal.number()), "");
+    }
+
+    /** Lets this process end by a signal when its goodbye to the backend takes longer than a short grace. */
+    static void endSoon(Signalled signal) {
+        Thread thread = new Thread(
+                () -> {
+                    pause();
+                    Runtime.getRuntime().halt(ExitCode.ofSignal(signal.number()));
+                },
+                "locker-end");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private static void pause() {
+        try {
+            TimeUnit.MILLISECONDS.sleep(GRACE_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package io.locker.client;
+
+import io.locker.api.Hold;
+import io.locker.api.LockInfo;
+import io.locker.api.LockName;
+import io.locker.api.Loss;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.merging.WorkClaimSender;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
+import io.locker.spi.TimeSource;
+import io.locker.statemachine.Claim;
+import io.locker.statemachine.ClaimId;
+import io.locker.statemachine.ClaimOrigin;
+import io.locker.statemachine.Demand;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Claims with work, by the operations that all claims of a client are made of. */
+final class ClientWorkClaimSender implements WorkClaimSender {
+    private static final String PURPOSE = "merging";
+
+    private final LockClient client;
+
+    ClientWorkClaimSender(LockClient client) {
+        this.client = client;
+    }
+
+    @Override
+    public WorkClaim claim(LockName name, String work) {
+        client.refuseIfClosed(" name=" + name.value());
+        BackendAdapter adapter = client.adapterOf(name);
+        SessionDriver session = client.sessions().open(adapter, client.lease());
+        ClaimId id = new ClaimId(session.id(), session.nextClaim());
+        ClaimOrigin origin = new ClaimOrigin(client.holder(), PURPOSE, "");
+        Claim claim = new Claim(id, Demand.exclusive(), origin, work, List.of());
+        SentClaim sent = new SentClaim(name);
+        LockOperation operation = new LockOperation.Acquire(claim, LockOperation.WaitMode.QUEUE);
+        ClaimUpdateTracker handle = adapter.want(name, session, operation, sent::onUpdate);
+        sent.handle = handle;
+        handle.driver().drive(sent.outcome::isDone);
+        return sent;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return client.isClosed();
+    }
+
+    @Override
+    public TimeSource time() {
+        return client.time();
+    }
+
+    @Override
+    public Duration outageLimit() {
+        return client.lease();
+    }
+
+    @Override
+    public Executor workers() {
+        return client.threads().workers();
+    }
+
+    @Override
+    public Executor callbacks() {
+        return client.threads().callbacks();
+    }
+
+    /** A claim that was sent, and what is heard of it. */
+    private final class SentClaim implements WorkClaim {
+        private final LockName name;
+        private final CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
+        private volatile @Nullable ClaimUpdateTracker handle;
+        private volatile boolean wasQueued;
+
+        SentClaim(LockName name) {
+            this.name = name;
+        }
+
+        /** Under the guard of the lock client: only notes what has happened. */
+        private void onUpdate(ClaimUpdateTracker from, ClaimUpdate update) {
+            if (update instanceof ClaimUpdate.Queued) {
+                wasQueued = true;
+            } else if (update instanceof ClaimUpdate.Granted granted) {
+                granted(from, granted);
+            } else if (update instanceof ClaimUpdate.Settled settled) {
+                outcome.complete(new ClaimOutcome.Settled(settled.result()));
+            } else if (update instanceof ClaimUpdate.Refused refused) {
+                fail(LockFailureTranslator.refused(name, refused.refusal()));
+            } else if (update instanceof ClaimUpdate.Failed failed) {
+                fail(LockFailureTranslator.about("name=" + name.value(), failed.why()));
+            } else {
+                fail(LockClient.closedMeanwhile(name));
+            }
+        }
+
+        private void granted(ClaimUpdateTracker from, ClaimUpdate.Granted granted) {
+            HoldTerms terms = new HoldTerms(
+                    name,
+                    client.time().nanos(),
+                    Long.MAX_VALUE,
+                    0,
+                    LockInfoFactory.attached(
+                            granted.lock().attached(), granted.lock().now()));
+            ClientHold hold = new ClientHold(client, from, granted.grant(), terms);
+            if (client.isClosed()) {
+                fail(LockClient.closedMeanwhile(name));
+                hold.lose(Loss.Reason.CLOSED, "");
+            } else if (hold.isValid()) {
+                outcome.complete(new ClaimOutcome.Granted(new HeldTurn(from, hold)));
+            } else {
+                fail(hold.tooLate());
+                client.releaseInBackground(hold);
+            }
+        }
+
+        private void fail(RuntimeException why) {
+            outcome.complete(new ClaimOutcome.Failed(why, wasQueued || why instanceof OutcomeUnknownException));
+        }
+
+        @Override
+        public CompletableFuture<ClaimOutcome> outcome() {
+            return outcome;
+        }
+
+        @Override
+        public void withdraw() {
+            ClaimUpdateTracker sent = Objects.requireNonNull(handle);
+            sent.driver().withdrawUnlessAnswered(sent, false);
+        }
+
+        @Override
+        public LockInfo seen() {
+            ClaimUpdateTracker sent = Objects.requireNonNull(handle);
+            return sent.driver().others(sent);
+        }
+    }
+
+    /** The turn of this client. */
+    private static final class HeldTurn implements Turn {
+        private final ClaimUpdateTracker handle;
+        private final ClientHold hold;
+        private final Hold owned;
+
+        HeldTurn(ClaimUpdateTracker handle, ClientHold hold) {
+            this.handle = handle;
+            this.hold = hold;
+            owned = LeakDetectingHold.of(hold);
+        }
+
+        @Override
+        public Hold hold() {
+            return owned;
+        }
+
+        @Override
+        public Map<String, String> waiting() {
+            Map<String, String> waiting = new LinkedHashMap<>();
+            for (Claim claim : handle.driver().waitingWork(handle)) {
+                waiting.put(claim.id().toString(), claim.payload());
+            }
+            return waiting;
+        }
+
+        @Override
+        public void settle(Map<String, String> results) {
+            Map<ClaimId, String> byClaim = new LinkedHashMap<>();
+            results.forEach((claim, result) -> byClaim.put(ClaimId.parse(claim), result));
+            ClaimUpdate unused = hold.answerTo(new LockOperation.Settle(handle.id(), byClaim));
+        }
+
+        @Override
+        public CompletableFuture<?> release() {
+            return owned.releaseAsync();
+        }
+    }
+}

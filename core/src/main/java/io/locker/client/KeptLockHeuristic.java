@@ -1,0 +1,111 @@
+package io.locker.client;
+
+import io.locker.api.AcquireOptions;
+import io.locker.protocol.KeptGrant;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** How a client has used one lock lately, and whether that makes the lock worth keeping. */
+final class KeptLockHeuristic {
+
+    /** After so many prompt grants in quick succession, the client keeps the lock. */
+    static final int STREAK = 32;
+
+    /** For so many nanoseconds the client does not keep a lock that others have wanted. */
+    static final long COOLDOWN = 5_000_000_000L;
+
+    private final ReentrantLock guard = new ReentrantLock();
+    private volatile @Nullable KeptLock kept;
+    private AcquireOptions lastOptions = AcquireOptions.defaults();
+    private int streak;
+    private int ordinaryAcquires;
+    private long grantedAt;
+    private long cooldownEnd;
+
+    KeptLockHeuristic(long now) {
+        grantedAt = now;
+        cooldownEnd = now;
+    }
+
+    /** The latest period of keeping, which may have ended. */
+    @Nullable
+    KeptLock latest() {
+        return kept;
+    }
+
+    /** The period of keeping that goes on. */
+    @Nullable
+    KeptLock current() {
+        KeptLock latest = kept;
+        return latest == null || latest.hasEnded() ? null : latest;
+    }
+
+    /** Returns the period that goes on, and begins one if the lock is worth it. */
+    @Nullable
+    KeptLock keepIfWorthIt(long now, Supplier<KeptLock> period) {
+        guard.lock();
+        try {
+            if (current() == null && streak >= STREAK && now - grantedAt < KeptGrant.IDLE && now - cooldownEnd >= 0) {
+                streak = 0;
+                kept = period.get();
+            }
+            return current();
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    void ordinaryAcquireBegan() {
+        guard.lock();
+        try {
+            ordinaryAcquires++;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** A prompt acquire got the lock quickly, and did not queue at the backend. */
+    void ordinaryAcquireEnded(AcquireOptions options, boolean prompt, long now) {
+        guard.lock();
+        try {
+            boolean continues = now - grantedAt < KeptGrant.IDLE && KeptLock.canShareGrant(options, lastOptions);
+            int before = continues ? Math.min(streak, STREAK) : 0;
+            streak = prompt && current() == null ? before + 1 : 0;
+            ordinaryAcquires--;
+            lastOptions = options;
+            grantedAt = now;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /**
+     * Somebody queues behind a grant. The backend does not say who. When a period begins or ends, this client's kept
+     * and ordinary claims queue behind each other, and that is no reason for a cooldown.
+     */
+    void contended(boolean grantIsKept, long now) {
+        guard.lock();
+        try {
+            boolean keeping = current() != null;
+            if (grantIsKept ? keeping && ordinaryAcquires == 0 : !keeping) {
+                cooldownEnd = now + COOLDOWN;
+            }
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** Whether forgetting this changes no decision. */
+    boolean isStale(long now) {
+        guard.lock();
+        try {
+            KeptLock latest = kept;
+            return (latest == null || (latest.hasEnded() && !latest.isInUse()))
+                    && now - grantedAt >= KeptGrant.IDLE
+                    && now - cooldownEnd >= 0;
+        } finally {
+            guard.unlock();
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.locker.merging;
+
+import io.locker.api.Hold;
+import io.locker.api.LockInfo;
+import io.locker.api.LockName;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** How one client claims locks with work that whoever holds the lock may do for it: all that merging needs of it. */
+public interface WorkClaimSender {
+
+    /**
+     * Claims a lock exclusively. Sends the claim on this thread; what becomes of it comes later.
+     *
+     * @param name the lock
+     * @param work the work, not empty
+     * @return the claim
+     */
+    WorkClaim claim(LockName name, String work);
+
+    /**
+     * Says whether the client is closed, so that nothing will come of any claim.
+     *
+     * @return whether it is
+     */
+    boolean isClosed();
+
+    /**
+     * Returns the client's clock.
+     *
+     * @return the clock
+     */
+    TimeSource time();
+
+    /**
+     * Returns for how long the client asks again about work whose outcome is unknown, if nobody said how long to wait.
+     *
+     * @return the client's lease
+     */
+    Duration outageLimit();
+
+    /**
+     * Returns where workers run: on threads that may be blocked for as long as they like.
+     *
+     * @return the executor
+     */
+    Executor workers();
+
+    /**
+     * Returns where the stages of a program's futures run.
+     *
+     * @return the executor
+     */
+    Executor callbacks();
+
+    /** A claim with work. */
+    interface WorkClaim {
+
+        /**
+         * Completes once, never exceptionally.
+         *
+         * @return what becomes of the claim
+         */
+        CompletableFuture<ClaimOutcome> outcome();
+
+        /** Gives the claim up, unless its outcome is there. */
+        void withdraw();
+
+        /**
+         * Returns who else was at the lock when it was seen last.
+         *
+         * @return what was seen
+         */
+        LockInfo seen();
+    }
+
+    /** What becomes of a claim with work. */
+    sealed interface ClaimOutcome {
+
+        /**
+         * The lock is held.
+         *
+         * @param turn what can be done now
+         */
+        record Granted(Turn turn) implements ClaimOutcome {}
+
+        /**
+         * Another holder has done the work.
+         *
+         * @param result what it says came of it
+         */
+        record Settled(String result) implements ClaimOutcome {}
+
+        /**
+         * The claim is gone and nobody said what became of the work.
+         *
+         * @param why why
+         * @param wasKnown whether somebody may have seen the claim, and done the work
+         */
+        record Failed(RuntimeException why, boolean wasKnown) implements ClaimOutcome {}
+    }
+
+    /** A hold under which the work of others can be done. For one thread at a time. */
+    interface Turn {
+
+        /**
+         * Returns the hold.
+         *
+         * @return the hold
+         */
+        Hold hold();
+
+        /**
+         * Returns what waits behind the hold, as far as it is known without waiting for long.
+         *
+         * @return the work of the claims that came with some, by what names them, in their order
+         * @throws io.locker.api.LockException if it cannot be read
+         */
+        Map<String, String> waiting();
+
+        /**
+         * Ends the waiting of claims whose work is done. Who does not wait any more is passed over.
+         *
+         * @param results what came of the work, by claim; may be empty, to find out whether the hold is still held
+         * @throws io.locker.api.LockLostException if the hold was lost before; nobody was told anything
+         * @throws io.locker.api.LockException if it is not known whether they were told
+         */
+        void settle(Map<String, String> results);
+
+        /**
+         * Releases the hold, and does not wait for it.
+         *
+         * @return completes when the backend has answered, or has not in time
+         */
+        CompletableFuture<?> release();
+    }
+}

@@ -1,0 +1,78 @@
+package io.locker.server.engine;
+
+import io.locker.statemachine.ClaimId;
+import io.locker.statemachine.Command;
+import io.locker.statemachine.Event;
+import io.locker.statemachine.LockTable;
+import io.locker.statemachine.Reply;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
+
+/**
+ * Measures at the leader how long claims stand in queues, however the wait ends. The replicated table does not keep
+ * that, so a wait that began under another leader is not measured.
+ */
+final class QueueWaitRecorder {
+    /** Bounds the memory; claims that come while so many are timed are not measured. */
+    private static final int MAX_TIMED = 100_000;
+
+    /** Sorted, so that the claims of a session lie together. */
+    private final NavigableMap<ClaimId, Long> since = new TreeMap<>();
+
+    private LongConsumer recorder = nanos -> {};
+
+    /** Says who gets the nanoseconds of each wait. */
+    void recordTo(LongConsumer newRecorder) {
+        recorder = newRecorder;
+    }
+
+    /** Takes note of a command that was just applied to the table. */
+    void applied(Command command, LockTable.CommandResult result, LockTable table, long now) {
+        if (command instanceof Command.Acquire acquire && result.reply() instanceof Reply.Queued) {
+            begin(acquire, table, now);
+        } else if (command instanceof Command.Withdraw withdraw && !(result.reply() instanceof Reply.Refused)) {
+            end(withdraw.claim(), now);
+        }
+        for (Event event : result.events()) {
+            if (event instanceof Event.Granted granted) {
+                end(granted.claim(), now);
+            } else if (event instanceof Event.Settled settled) {
+                end(settled.claim(), now);
+            } else if (event instanceof Event.SessionEnded) {
+                endAll(event.session(), now);
+            }
+        }
+    }
+
+    private void begin(Command.Acquire acquire, LockTable table, long now) {
+        ClaimId claim = acquire.claim().id();
+        // A repeated request is answered as before, also when its claim has left the queue since.
+        if (since.size() < MAX_TIMED
+                && table.lock(acquire.lock())
+                        .filter(lock -> lock.position(claim).isPresent())
+                        .isPresent()) {
+            since.putIfAbsent(claim, now);
+        }
+    }
+
+    private void end(ClaimId claim, long now) {
+        Long began = since.remove(claim);
+        if (began != null) {
+            recorder.accept(now - began);
+        }
+    }
+
+    private void endAll(String session, long now) {
+        Map<ClaimId, Long> claims =
+                since.subMap(new ClaimId(session, 1), true, new ClaimId(session, Long.MAX_VALUE), true);
+        claims.values().forEach(began -> recorder.accept(now - began));
+        claims.clear();
+    }
+
+    /** Forgets the waits in progress. */
+    void clear() {
+        since.clear();
+    }
+}

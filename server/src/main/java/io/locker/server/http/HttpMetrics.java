@@ -1,0 +1,69 @@
+package io.locker.server.http;
+
+import io.locker.server.engine.ServerStatus;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+
+/** What the front counts, and the node's state, in the text format of Prometheus. */
+final class HttpMetrics {
+    static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+    private final Map<String, LongAdder> answers = new ConcurrentHashMap<>();
+    private final LongAdder refused = new LongAdder();
+    private final AtomicInteger connections = new AtomicInteger();
+    private final AtomicInteger streams = new AtomicInteger();
+
+    AtomicInteger connections() {
+        return connections;
+    }
+
+    AtomicInteger streams() {
+        return streams;
+    }
+
+    /** A connection was closed at once, as there are too many. */
+    void refused() {
+        refused.increment();
+    }
+
+    /** A request was answered. */
+    void answered(String route, int status) {
+        answers.computeIfAbsent(route + "\",status=\"" + status, key -> new LongAdder())
+                .increment();
+    }
+
+    /** Writes all, with what others have to add. */
+    String text(ServerStatus status, String more) {
+        PrometheusText out = new PrometheusText();
+        ServerStatus.Counts table = status.table();
+        out.gauge(
+                "locker_up",
+                "1 unless the node has stopped by a failure",
+                status.failure().isEmpty() ? 1 : 0);
+        out.gauge("locker_serves", "1 if clients are served by this node", status.serves() ? 1 : 0);
+        out.gauge("locker_raft_leader", "1 if this node leads", status.log().leads() ? 1 : 0);
+        out.gauge(
+                "locker_raft_term",
+                "the term, as far as the node knows",
+                status.log().term());
+        out.gauge(
+                "locker_raft_applied_index",
+                "the entry that was applied last",
+                status.log().applied());
+        out.gauge("locker_raft_members", "nodes", status.log().members().size());
+        out.gauge("locker_sessions", "open sessions", table.sessions());
+        out.gauge("locker_locks", "locks that are held, awaited or keep a value", table.locks());
+        out.gauge("locker_lines", "lines of clients to the engine", table.lines());
+        out.counter("locker_grants_number", "the number from which the latest token was made", table.grants());
+        out.gauge("locker_http_connections", "connections to the HTTP front", connections.get());
+        out.gauge("locker_http_streams", "streams of events", streams.get());
+        out.counter("locker_http_connections_refused_total", "connections beyond the bound", refused.sum());
+        out.header("locker_http_requests_total", "counter", "requests that were answered");
+        new ConcurrentSkipListMap<>(answers)
+                .forEach((key, count) -> out.sample("locker_http_requests_total{route=\"" + key + "\"}", count.sum()));
+        return out + more;
+    }
+}
