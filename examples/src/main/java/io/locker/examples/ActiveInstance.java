@@ -66,7 +66,7 @@ final class ActiveInstance {
      */
     static void ifLeading(Candidate candidate, Consumer<Hold> cleanUp) {
         // region ask
-        candidate.leadership().ifPresent(leadership -> cleanUp.accept(leadership.hold())); // asks the clock only
+        candidate.leadership().ifPresent(leadership -> cleanUp.accept(leadership.hold())); // sends no request
         // endregion
     }
 

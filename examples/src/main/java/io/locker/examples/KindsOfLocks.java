@@ -65,7 +65,7 @@ final class KindsOfLocks {
      */
     void render(Consumer<Hold> render) throws InterruptedException {
         // region semaphore
-        try (Hold two = locker.semaphore("gpu", 4).acquire(2)) { // all that use "gpu" say that there are 4
+        try (Hold two = locker.semaphore("gpu", 4).acquire(2)) { // 2 of 4 permits; all callers must pass 4
             render.accept(two);
         }
         // endregion
