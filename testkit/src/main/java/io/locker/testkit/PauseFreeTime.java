@@ -1,10 +1,13 @@
 package io.locker.testkit;
 
 import io.locker.spi.TimeSource;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
- * A clock that stops while this process {@linkplain PauseMeter stands still}, so that no pause of the machine ends a
- * lease. Use it only where the backend and all its clients share it: the clock of a server goes on.
+ * A clock that stops while this process {@linkplain PauseMeter stands still} or its timers fall behind, so that no
+ * pause of the machine ends a lease. Use it only where the backend and all its clients share it: the clock of a server
+ * goes on.
  */
 public final class PauseFreeTime implements TimeSource {
     /** The clock of this process. */
@@ -43,7 +46,8 @@ public final class PauseFreeTime implements TimeSource {
 
         void set() {
             long left = Math.max(0, atNanos - nanos());
-            timer = TimeSource.system().at(System.nanoTime() + left, this::ring);
+            Future<?> ringing = PauseMeter.TIMERS.schedule(this::ring, left, TimeUnit.NANOSECONDS);
+            timer = () -> ringing.cancel(false);
         }
 
         private void ring() {

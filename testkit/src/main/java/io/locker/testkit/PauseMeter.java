@@ -3,7 +3,10 @@ package io.locker.testkit;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,6 +17,12 @@ public final class PauseMeter {
     private static final long PERIOD_NANOS = Duration.ofMillis(20).toNanos();
     private static final long WORTH_NOTING_NANOS = Duration.ofMillis(100).toNanos();
     private static final int KEPT = 1_000;
+
+    /**
+     * Runs the wake-ups, and the timers of {@link PauseFreeTime}. On an overloaded machine the timers of many clients
+     * fall behind, although an idle thread wakes up in time. In one queue with them, the wake-ups are late too.
+     */
+    static final ScheduledExecutorService TIMERS = timers();
 
     static final PauseMeter MEASURED = measured();
 
@@ -43,17 +52,19 @@ public final class PauseMeter {
     /** One that measures until the process ends. */
     private static PauseMeter measured() {
         PauseMeter measured = new PauseMeter(System.nanoTime() + PERIOD_NANOS);
-        Thread thread = new Thread(measured::measure, "stand-still");
-        thread.setDaemon(true);
-        thread.start();
+        Future<?> unused = TIMERS.scheduleWithFixedDelay(
+                () -> measured.wokeUp(System.nanoTime()), PERIOD_NANOS, PERIOD_NANOS, TimeUnit.NANOSECONDS);
         return measured;
     }
 
-    private void measure() {
-        while (true) {
-            LockSupport.parkNanos(PERIOD_NANOS);
-            wokeUp(System.nanoTime());
-        }
+    private static ScheduledExecutorService timers() {
+        ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1, task -> {
+            Thread thread = new Thread(task, "pause-meter");
+            thread.setDaemon(true);
+            return thread;
+        });
+        timers.setRemoveOnCancelPolicy(true);
+        return timers;
     }
 
     synchronized void wokeUp(long now) {
