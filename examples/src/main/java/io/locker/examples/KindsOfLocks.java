@@ -47,7 +47,7 @@ final class KindsOfLocks {
     void readAndPerhapsChange(BooleanSupplier needsChange, Consumer<Hold> change) throws InterruptedException {
         // region upgrade
         DistributedLock catalogue = locker.lock("catalogue");
-        try (Hold looking = catalogue.update().acquire()) { // beside readers, the only one that may write
+        try (Hold looking = catalogue.update().acquire()) { // shares with readers; only this hold may upgrade
             if (needsChange.getAsBoolean()) {
                 try (Hold writing = looking.upgrade()) { // waits for the readers; a new grant with a greater token
                     change.accept(writing);
