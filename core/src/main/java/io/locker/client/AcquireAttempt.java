@@ -201,7 +201,7 @@ final class AcquireAttempt {
             granted(from, granted);
         } else if (update instanceof ClaimUpdate.Busy busy && !cancelled && (!expired || what.waitsBriefly())) {
             if (busy.mayBeKept() && recalls) {
-                client.threads().recall(new KeptLockRecall(client, what, this)::run);
+                client.threads().recall(new RecallingTryAcquire(client, what, this)::run);
             } else {
                 busy();
             }

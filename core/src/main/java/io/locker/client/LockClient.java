@@ -337,7 +337,7 @@ public final class LockClient implements AutoCloseable {
 
     LockInfo breakHolds(LockName name, String reason) {
         LockInfo before = inspect(name);
-        if (before.holders().stream().anyMatch(KeptLockRecall::mayBeUnused)
+        if (before.holders().stream().anyMatch(RecallingTryAcquire::mayBeUnused)
                 && (recall(name) || hasPassedOn(name, before))) {
             return before;
         }

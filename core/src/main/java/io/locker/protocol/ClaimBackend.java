@@ -10,8 +10,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link ClaimLifecycle} has to know of the backend where claims are made: how to send something there, and how
- * claims stand there.
+ * What a {@link ProcessClaimCoordinator} has to know of the backend where claims are made: how to send something there,
+ * and how claims stand there.
  *
  * @param <C> a claim with what this kind of backend has to know of it
  */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The claims of one lock client: what the store has to be asked for them, and how they stand in the records that are
  * seen. Only a record says what was granted; what the lock state machine answered to a write is the plan for it.
  */
-final class StoreLockClaims extends ClaimLifecycle<StoreLockClaims.StoreClaim> {
+final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.StoreClaim> {
     private static final int MOST_SENT_AGAIN = 10;
 
     private final PendingOperations pendingOperations;

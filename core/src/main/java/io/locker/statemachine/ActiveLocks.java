@@ -265,7 +265,7 @@ final class ActiveLocks implements OperationContext.GrantPolicy {
     }
 
     @Override
-    public boolean admits(LockTransitions lock, Claim claim) {
+    public boolean admits(LockStateMutations lock, Claim claim) {
         if (admitted.containsKey(claim.id())) {
             return true;
         }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * leaves as its events. Mutable and not safe for use by several threads. Every operation may be repeated, and first
  * does what is due at the time of its turn.
  */
-public final class LockState extends LockTransitions {
+public final class LockState extends LockStateMutations {
     /**
      * Makes a lock that nobody holds.
      *

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What can be seen of one lock. It shows the lock as it is now, and changes with it. */
-public abstract sealed class LockView permits LockTransitions {
+public abstract sealed class LockView permits LockStateMutations {
     /**
      * A claim in the queue.
      *

@@ -34,7 +34,7 @@ final class WaitGraph {
     private final LinkedHashMap<String, TreeMap<ClaimId, List<LockName>>> claims = new LinkedHashMap<>();
 
     /** A claim that waits at one lock: in the queue, or holding it and waiting to become exclusive. */
-    private record WaitingClaim(ClaimId id, Demand demand, LockTransitions lock, boolean upgrade) {}
+    private record WaitingClaim(ClaimId id, Demand demand, LockStateMutations lock, boolean upgrade) {}
 
     /** How the search came to an actor: somebody wants something that this actor is in the way of. */
     private record Edge(String from, WaitingClaim want) {}

@@ -88,7 +88,7 @@ public final class LogParticipant {
     private final List<Answer> answers = new ArrayList<>();
     private final TableClaims claims;
     private final LogOutbox outbox;
-    private final LogMaintenance chores;
+    private final ExpiryAndSnapshotScheduler chores;
 
     private final ReplicaSync member;
 
@@ -103,7 +103,7 @@ public final class LogParticipant {
         member = new ReplicaSync(settings, now);
         claims = new TableClaims(settings, requests, updates);
         outbox = new LogOutbox(settings, requests, now);
-        chores = new LogMaintenance(settings, member.replica(), now);
+        chores = new ExpiryAndSnapshotScheduler(settings, member.replica(), now);
     }
 
     /**
@@ -137,7 +137,7 @@ public final class LogParticipant {
         } else if (request instanceof BackendRequest.CloseSession close) {
             chores.closed(close.session());
         }
-        return answerStopped(outbox.ask(ReplyTranslator.command(request)));
+        return answerStopped(outbox.ask(SessionCommandTranslator.command(request)));
     }
 
     /**
@@ -213,7 +213,7 @@ public final class LogParticipant {
 
     /** The token of whoever holds a lock now; 0 if nobody does. */
     private long brokenToken(LockName name) {
-        return table().lock(name).map(ReplyTranslator::token).orElse(0L);
+        return table().lock(name).map(SessionCommandTranslator::token).orElse(0L);
     }
 
     /**
@@ -394,7 +394,7 @@ public final class LogParticipant {
 
             @Override
             public void answered(long ticket, Reply reply, boolean closes) {
-                answer(ticket, ReplyTranslator.seen(reply, closes));
+                answer(ticket, SessionCommandTranslator.seen(reply, closes));
             }
 
             @Override

@@ -126,7 +126,8 @@ public final class ServiceClient {
         if (request instanceof BackendRequest.CloseSession close) {
             forget(close.session());
         }
-        Question question = outbox.ask(id -> new ServiceCall.ExecuteCommand(id, ReplyTranslator.command(request)));
+        Question question =
+                outbox.ask(id -> new ServiceCall.ExecuteCommand(id, SessionCommandTranslator.command(request)));
         question.opens = request instanceof BackendRequest.OpenSession open ? open.session() : null;
         return question.ticket;
     }
@@ -348,7 +349,7 @@ public final class ServiceClient {
         if (claim != null) {
             claim.told(replied.lock(), now);
         }
-        claims.finish(pending, pending.sent == 1 ? ReplyTranslator.numbered(replied) : replied.reply(), now);
+        claims.finish(pending, pending.sent == 1 ? SessionCommandTranslator.numbered(replied) : replied.reply(), now);
         if (replied.reply() instanceof Reply.Refused refused && refused.reason() == Refusal.SESSION_ENDED) {
             sessionIsOver(pending.at.session());
         }
@@ -356,7 +357,7 @@ public final class ServiceClient {
 
     private void looked(PendingBreak breaking, Response answer) {
         if (answer instanceof LockInspected looked && breaking.token == 0) {
-            breaking.token = ReplyTranslator.token(ServiceMessageFactory.lock(breaking.name, looked));
+            breaking.token = SessionCommandTranslator.token(ServiceMessageFactory.lock(breaking.name, looked));
             if (breaking.token != 0) {
                 outbox.again(breaking);
                 return;

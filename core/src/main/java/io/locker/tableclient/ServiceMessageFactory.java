@@ -173,7 +173,7 @@ public final class ServiceMessageFactory {
      */
     public static BackendResponse seen(BackendRequest request, Response answer) {
         if (answer instanceof CommandExecuted replied) {
-            return ReplyTranslator.seen(replied.reply(), request instanceof BackendRequest.CloseSession);
+            return SessionCommandTranslator.seen(replied.reply(), request instanceof BackendRequest.CloseSession);
         }
         return new BackendResponse.Failed(
                 answer instanceof Failed failed

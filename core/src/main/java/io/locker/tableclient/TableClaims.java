@@ -5,9 +5,9 @@ import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.protocol.ClaimLifecycle;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
+import io.locker.protocol.ProcessClaimCoordinator;
 import io.locker.protocol.ProcessWideClaim.Phase;
 import io.locker.replica.ParticipantSettings;
 import io.locker.service.ServiceMessage.LockDetails;
@@ -29,7 +29,7 @@ import java.util.function.BiConsumer;
  * The claims of this process on all locks of a table: what is sent for them, in requests with numbers, and how they
  * stand there. What the table has answered is so; how they stand is compared only where the table may be another one.
  */
-final class TableClaims extends ClaimLifecycle<TableClaim> {
+final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     private final PendingRequests requests;
     private ClaimStatusSource ground;
 

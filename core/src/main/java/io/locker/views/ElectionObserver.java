@@ -17,7 +17,7 @@ final class ElectionObserver implements Election.Observation {
     private final LockElection election;
     private final Consumer<Optional<Leader>> listener;
     private final TimeSource time;
-    private final StopSignal closed;
+    private final PollLoopStopSignal closed;
     private volatile long answeredAt;
 
     /** What counts as a change: not the time that passes. */
@@ -34,7 +34,7 @@ final class ElectionObserver implements Election.Observation {
         this.election = election;
         this.listener = listener;
         time = election.settings().time();
-        closed = new StopSignal(time);
+        closed = new PollLoopStopSignal(time);
         answeredAt = time.nanos();
     }
 
@@ -68,7 +68,7 @@ final class ElectionObserver implements Election.Observation {
         try {
             listener.accept(leader);
         } catch (Throwable failure) {
-            ElectionLogger.warn("A listener of an election failed. election=" + election.name(), failure);
+            ElectionFailureLogger.warn("A listener of an election failed. election=" + election.name(), failure);
         } finally {
             boolean unused =
                     Thread.interrupted(); // an interrupt that the listener left behind is not for the next look

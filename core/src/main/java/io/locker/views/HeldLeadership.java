@@ -55,7 +55,8 @@ final class HeldLeadership implements Leadership {
         }
         finish();
         if (unexpected != null) { // told last, as a log may be slow
-            ElectionLogger.warn("A leader failed. election=" + election.name() + " token=" + token(), unexpected);
+            ElectionFailureLogger.warn(
+                    "A leader failed. election=" + election.name() + " token=" + token(), unexpected);
         }
     }
 
@@ -150,7 +151,7 @@ final class HeldLeadership implements Leadership {
         if (still != null) {
             Throwable where = new Throwable("The body is here.");
             where.setStackTrace(still.getStackTrace());
-            ElectionLogger.warn(
+            ElectionFailureLogger.warn(
                     "A body goes on after its lead has ended. Its candidate stands again when the body ends. election="
                             + election.name(),
                     where);

@@ -27,7 +27,7 @@ final class LockCandidate implements Candidate {
     private final TimeSource time;
     private final Thread thread = LockElection.thread("locker-candidate", this::stand);
     private final ReentrantLock guard = new ReentrantLock();
-    private final StopSignal leaving;
+    private final PollLoopStopSignal leaving;
     private final CompletableFuture<@Nullable Void> gone = new CompletableFuture<>();
     private volatile @Nullable HeldLeadership current;
     private boolean waits;
@@ -46,7 +46,7 @@ final class LockCandidate implements Candidate {
         this.options = options.waitAtMost(FOR_EVER);
         this.body = body;
         time = election.settings().time();
-        leaving = new StopSignal(time);
+        leaving = new PollLoopStopSignal(time);
     }
 
     LockCandidate start() {
@@ -108,7 +108,7 @@ final class LockCandidate implements Candidate {
     private void refused(RuntimeException failure) {
         failures++;
         if (failures > 1) {
-            ElectionLogger.warn(
+            ElectionFailureLogger.warn(
                     "A candidate cannot stand, and tries again. election=" + election.name() + " candidate=" + name(),
                     failure);
             leaving.pause(REFUSED);

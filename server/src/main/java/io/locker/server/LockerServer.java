@@ -3,7 +3,7 @@ package io.locker.server;
 import io.locker.api.BackendUnavailableException;
 import io.locker.server.engine.Backup;
 import io.locker.server.engine.EngineSettings;
-import io.locker.server.engine.NodeDataRecovery;
+import io.locker.server.engine.NodeDataSalvage;
 import io.locker.server.engine.ServerEngine;
 import io.locker.server.engine.ServerStatus;
 import io.locker.server.http.HttpLimits;
@@ -127,7 +127,7 @@ public final class LockerServer implements AutoCloseable {
      */
     public static void restore(Path file, ServerConfig config) {
         Backup.InitialLogState beginning = Files.isDirectory(file)
-                ? NodeDataRecovery.read(machine -> RaftLog.read(file, machine))
+                ? NodeDataSalvage.read(machine -> RaftLog.read(file, machine))
                 : Backup.read(file);
         RaftLog.begin(
                 raft(config), beginning.position().index(), beginning.position().term(), beginning.image());

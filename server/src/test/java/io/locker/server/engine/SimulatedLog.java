@@ -128,7 +128,7 @@ final class SimulatedLog {
     /** All nodes are gone for good: a new log begins with what is left, without the latest entries. */
     void restore(int lost) {
         long last = Math.max(beginning.index + 1, end() - lost);
-        InitialLogState left = NodeDataRecovery.read(machine -> {
+        InitialLogState left = NodeDataSalvage.read(machine -> {
             beginning.loadInto(machine);
             for (long index = beginning.index + 1; index <= last; index++) {
                 machine.apply(index, entries.get(place(index)));

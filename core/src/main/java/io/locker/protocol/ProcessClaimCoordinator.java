@@ -21,14 +21,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <C> a claim with what that kind of backend has to know of it
  */
-public abstract class ClaimLifecycle<C extends ProcessWideClaim> implements ClaimBackend<C> {
+public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implements ClaimBackend<C> {
     final ClaimIndex<C> index = new ClaimIndex<>();
     private final int longestQueue;
     private final StoreLockSettings.HandOverLimits handOvers;
     private final List<ClaimUpdate> updates;
 
     /** Makes a life for claims whose updates go into a list, with so many at most behind one of them. */
-    protected ClaimLifecycle(int longestQueue, StoreLockSettings.HandOverLimits handOvers, List<ClaimUpdate> updates) {
+    protected ProcessClaimCoordinator(
+            int longestQueue, StoreLockSettings.HandOverLimits handOvers, List<ClaimUpdate> updates) {
         this.longestQueue = longestQueue;
         this.handOvers = handOvers;
         this.updates = updates;

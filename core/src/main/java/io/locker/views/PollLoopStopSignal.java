@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  * Tells a thread of an election to end, also while it pauses. Each pause waits for a future of its own: a single one
  * would keep something of every pause for as long as the thread lives.
  */
-final class StopSignal {
+final class PollLoopStopSignal {
     private final TimeSource time;
     private volatile boolean given;
     private volatile CompletableFuture<@Nullable Void> pause = CompletableFuture.completedFuture(null);
 
-    StopSignal(TimeSource time) {
+    PollLoopStopSignal(TimeSource time) {
         this.time = time;
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Passwords of several hosts. The file is named by a property of the whole process. */
 @Isolated
-final class PasswordFileTest {
+final class PgpassAddressSplitterTest {
     private static final String FILE = "org.postgresql.pgpassfile";
 
     @TempDir
@@ -39,7 +39,7 @@ final class PasswordFileTest {
     }
 
     private static List<String> split(String address) {
-        return PasswordFile.splitByPassword(PostgresAddress.of(BackendUri.parse(address))).stream()
+        return PgpassAddressSplitter.splitByPassword(PostgresAddress.of(BackendUri.parse(address))).stream()
                 .map(part -> part.url() + " " + part.settings().get("password"))
                 .toList();
     }

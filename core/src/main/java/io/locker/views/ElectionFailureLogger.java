@@ -3,11 +3,11 @@ package io.locker.views;
 import java.lang.System.Logger.Level;
 
 /** What the program's log is told about elections, on their own threads. */
-final class ElectionLogger {
+final class ElectionFailureLogger {
     /** The logger; a name that programs set levels for. */
     private static final String LOGGER = "io.locker.elections";
 
-    private ElectionLogger() {}
+    private ElectionFailureLogger() {}
 
     static void warn(String entry, Throwable failure) {
         try {

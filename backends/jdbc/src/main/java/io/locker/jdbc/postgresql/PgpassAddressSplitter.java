@@ -14,11 +14,11 @@ import org.postgresql.PGProperty;
  * Looks up each host of an address in {@code ~/.pgpass}, as {@code psql} does. The driver would look for one line that
  * names all hosts together.
  */
-final class PasswordFile {
+final class PgpassAddressSplitter {
     private static final String SCHEME = "jdbc:postgresql://";
     private static final String PASSWORD = PGProperty.PASSWORD.getName();
 
-    private PasswordFile() {}
+    private PgpassAddressSplitter() {}
 
     /** Returns one address for each password, so that no server is shown that of another. Reads the file anew. */
     static List<PostgresAddress> splitByPassword(PostgresAddress address) {

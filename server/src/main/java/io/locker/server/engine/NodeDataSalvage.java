@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /** Makes of what is left of a node's data the beginning of a new log, as a back-up would. */
-public final class NodeDataRecovery implements LogStateMachine {
+public final class NodeDataSalvage implements LogStateMachine {
     private final ServerCore core = new ServerCore("", "", ServerLimits.defaults());
 
-    private NodeDataRecovery() {}
+    private NodeDataSalvage() {}
 
     /**
      * Reads the data of a node.
@@ -21,7 +21,7 @@ public final class NodeDataRecovery implements LogStateMachine {
      * @throws LogException if there is nothing, or it cannot be read
      */
     public static Backup.InitialLogState read(ToLongFunction<LogStateMachine> log) {
-        NodeDataRecovery remains = new NodeDataRecovery();
+        NodeDataSalvage remains = new NodeDataSalvage();
         long term = Math.max(1, log.applyAsLong(remains));
         ReplicatedLockTable served = remains.core.served();
         if (served.index() == 0) {

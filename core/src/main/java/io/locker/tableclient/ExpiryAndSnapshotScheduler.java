@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * What any one participant does for all: ends sessions of the dead, lets time pass where something falls due, and has
  * snapshots taken. Each waits a little longer by its rank among the living, so that one entry is enough.
  */
-final class LogMaintenance {
+final class ExpiryAndSnapshotScheduler {
     private static final int MOST_SLOTS = 20;
 
     private final ParticipantSettings settings;
@@ -34,7 +34,7 @@ final class LogMaintenance {
     private @Nullable Snapshot toSave;
     private @Nullable Digest toSay;
 
-    LogMaintenance(ParticipantSettings settings, Replica replica, long now) {
+    ExpiryAndSnapshotScheduler(ParticipantSettings settings, Replica replica, long now) {
         this.settings = settings;
         this.replica = replica;
         seenAt = now;

@@ -10,8 +10,8 @@ import io.locker.statemachine.LockView;
 import io.locker.statemachine.Reply;
 
 /** What is said to a table on behalf of a session, and what its replies mean to those who asked. */
-final class ReplyTranslator {
-    private ReplyTranslator() {}
+final class SessionCommandTranslator {
+    private SessionCommandTranslator() {}
 
     /** What a session asks, as the table knows it. */
     static Command command(BackendRequest request) {

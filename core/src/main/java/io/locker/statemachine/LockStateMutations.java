@@ -7,12 +7,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The moves of which all operations on a lock are made: claims enter and leave, holds end, and grants are made. */
-abstract sealed class LockTransitions extends LockView permits LockState {
-    LockTransitions(LockName name) {
+abstract sealed class LockStateMutations extends LockView permits LockState {
+    LockStateMutations(LockName name) {
         super(name);
     }
 
-    LockTransitions(LockTransitions other) {
+    LockStateMutations(LockStateMutations other) {
         super(other);
     }
 

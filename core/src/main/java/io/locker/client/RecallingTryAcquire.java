@@ -14,7 +14,7 @@ import java.util.List;
  * What a try does when a kept grant may be all that is in its way: it inspects the lock, and queues for a moment if
  * that is so. Queuing makes the keeper give the grant back.
  */
-final class KeptLockRecall {
+final class RecallingTryAcquire {
 
     private final LockClient client;
     private final AcquireParameters target;
@@ -26,7 +26,7 @@ final class KeptLockRecall {
         HOLD_OR_WAITER
     }
 
-    KeptLockRecall(LockClient client, AcquireParameters target, AcquireAttempt attempt) {
+    RecallingTryAcquire(LockClient client, AcquireParameters target, AcquireAttempt attempt) {
         this.client = client;
         this.target = target;
         this.attempt = attempt;
@@ -83,7 +83,7 @@ final class KeptLockRecall {
                 .filter(holder -> conflicts(holder.share()))
                 .toList();
         if (lock.waiters().stream().anyMatch(waiter -> conflicts(waiter.share()))
-                || !holders.stream().allMatch(KeptLockRecall::mayBeUnused)) {
+                || !holders.stream().allMatch(RecallingTryAcquire::mayBeUnused)) {
             return Obstacle.HOLD_OR_WAITER;
         }
         return holders.isEmpty() ? Obstacle.NONE : Obstacle.KEPT_GRANT;
