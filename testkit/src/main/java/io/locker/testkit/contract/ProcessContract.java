@@ -19,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes: killed, frozen, and gone. */
 abstract class ProcessContract extends ContractPart {
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
-
     private final List<TakerProcess> started = new ArrayList<>();
 
     @TempDir
@@ -34,7 +32,7 @@ abstract class ProcessContract extends ContractPart {
     private TakerProcess process(String holder, Duration lease) {
         TakerProcess process = TakerProcess.start(fixture().address(), holder, lease);
         started.add(process);
-        process.await("ready", PATIENCE);
+        process.await("ready");
         return process;
     }
 
