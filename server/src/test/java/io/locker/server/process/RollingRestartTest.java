@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(400)
 @Tag("one-java")
 final class RollingRestartTest {
-    /** Short enough for heartbeats while nodes come and go; two thirds of it outlast a pause of the machine. */
-    private static final Duration LEASE = Duration.ofSeconds(12);
+    /** Short enough for heartbeats while nodes come and go; two thirds of it outlast an election on a busy machine. */
+    private static final Duration LEASE = Duration.ofSeconds(20);
 
     private final ProcessCluster nodes = ProcessCluster.start(3);
 

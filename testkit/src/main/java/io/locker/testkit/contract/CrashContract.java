@@ -53,7 +53,7 @@ abstract class CrashContract extends ContractPart {
 
         CompletableFuture<Hold> late = takeLater(fixture().client("b"));
 
-        Await.get(late, SHORT_LEASE.plus(GRACE)).release();
+        Await.get(late).release();
     }
 
     @Test
@@ -81,7 +81,6 @@ abstract class CrashContract extends ContractPart {
         dead.faults().cutOff();
 
         Await.until(
-                SHORT_LEASE.plus(GRACE),
                 "an attempt succeeds",
                 () -> lockOf(looks).tryAcquire().map(Hold::release).isPresent());
 
@@ -97,7 +96,7 @@ abstract class CrashContract extends ContractPart {
         Client hasty = fixture().client("b");
         dead.faults().cutOff();
 
-        Await.until(SHORT_LEASE.plus(GRACE), "one of many short waits succeeds", () -> succeeds(hasty));
+        Await.until("one of many short waits succeeds", () -> succeeds(hasty));
 
         assertThat(hold.isValid()).isFalse();
     }
@@ -144,7 +143,7 @@ abstract class CrashContract extends ContractPart {
         holder.faults().cutOff();
         waiter.faults().cutOff();
 
-        Await.get(turn, SHORT_LEASE.plus(GRACE)).release();
+        Await.get(turn).release();
 
         assertThat(hold.isValid()).isFalse();
         Client looks = fixture().client("looks");

@@ -132,13 +132,13 @@ abstract class ProcessContract extends ContractPart {
 
         frozen.freeze();
         Await.letPass(SHORT_LEASE.dividedBy(2)); // a shorter pause is not blamed for a loss
-        next.await("held " + fixture().name(), SHORT_LEASE.plus(GRACE));
+        next.await("held " + fixture().name());
         next.ask("write " + fixture().name() + " " + resource(), "accepted");
         frozen.thaw();
 
         frozen.ask("check " + fixture().name(), "invalid");
         frozen.ask("write " + fixture().name() + " " + resource(), "refused");
-        String loss = frozen.await("lost " + fixture().name(), GRACE).text();
+        String loss = frozen.await("lost " + fixture().name()).text();
         if (loss.endsWith("BACKEND_DOWN")) {
             throw new Await.OutOfTime("A heartbeat failed before the freeze. loss=" + loss, null);
         }

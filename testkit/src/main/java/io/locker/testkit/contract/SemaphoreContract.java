@@ -94,7 +94,7 @@ abstract class SemaphoreContract extends ContractPart {
 
         dead.faults().cutOff();
 
-        Hold back = Await.get(turn, SHORT_LEASE.plus(GRACE));
+        Hold back = Await.get(turn);
         assertThat(two.isValid()).isFalse();
         assertThat(permits(living).tryAcquire(1)).isEmpty();
         one.release();

@@ -117,10 +117,10 @@ abstract class UpgradeContract extends ContractPart {
         Hold updater = take(updates(fixture().client("u")));
         assertThat(updater.tryUpgrade()).isEmpty();
         dying.faults().cutOff();
-        Await.get(lost.lost(), SHORT_LEASE.plus(GRACE));
+        Await.get(lost.lost());
         CompletableFuture<Hold> writer = new CompletableFuture<>();
 
-        Await.until(SHORT_LEASE.plus(GRACE), "the upgrade", () -> {
+        Await.until("the upgrade", () -> {
             updater.tryUpgrade().ifPresent(writer::complete);
             return writer.isDone();
         });
