@@ -51,6 +51,7 @@ public interface SingleFlight<T> {
      * @throws OutcomeUnknownException if the backend was lost meanwhile, and for one lease after that. Something may
      *     have been computed; a retry is safe if the computation may run twice
      * @throws LimitReachedException if too many processes wait; a retry may succeed later
+     * @throws IllegalStateException if the computation of this name calls it, and so would wait for itself
      */
     T get(Callable<? extends T> computation) throws InterruptedException;
 

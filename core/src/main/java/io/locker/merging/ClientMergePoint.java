@@ -29,7 +29,7 @@ final class ClientMergePoint<O, R> implements MergePoint<O, R> {
 
     @Override
     public R submit(O operation) throws InterruptedException {
-        MergePointRegistry.throwIfInterrupted();
+        points.checkMayWait(name);
         return options.results()
                 .decode(points.submit(name, text(operation), work, null).await());
     }
@@ -37,7 +37,7 @@ final class ClientMergePoint<O, R> implements MergePoint<O, R> {
     @Override
     public R submit(O operation, Duration longest) throws InterruptedException {
         Objects.requireNonNull(longest, "longest");
-        MergePointRegistry.throwIfInterrupted();
+        points.checkMayWait(name);
         return options.results()
                 .decode(points.submit(name, text(operation), work, longest).await());
     }

@@ -33,14 +33,14 @@ final class ClientSingleFlight<T> implements SingleFlight<T> {
 
     @Override
     public T get(Callable<? extends T> computation) throws InterruptedException {
-        MergePointRegistry.throwIfInterrupted();
+        points.checkMayWait(name);
         return codec.decode(points.join(name, work(computation), null).await());
     }
 
     @Override
     public T get(Callable<? extends T> computation, Duration longest) throws InterruptedException {
         Objects.requireNonNull(longest, "longest");
-        MergePointRegistry.throwIfInterrupted();
+        points.checkMayWait(name);
         return codec.decode(points.join(name, work(computation), longest).await());
     }
 

@@ -119,11 +119,23 @@ public final class MergePointRegistry {
         return new ResultWaiter(name, answer, leave, claims.callbacks());
     }
 
-    /** Refuses to begin to wait on a thread that was interrupted before, as {@link java.util.concurrent} does. */
-    static void throwIfInterrupted() throws InterruptedException {
+    /**
+     * Refuses a caller that must not wait: one that was interrupted before, as {@link java.util.concurrent} does, and
+     * one that holds the lock as a worker, and so would wait for itself.
+     */
+    void checkMayWait(LockName name) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException("The thread was interrupted before it submitted anything.");
         }
+        if (isWorker(new Place(MergeWorkerConfig.MERGE, name)) || isWorker(new Place(MergeWorkerConfig.FLIGHT, name))) {
+            throw new IllegalStateException("A worker or computation would wait for itself; use another name, or"
+                    + " submitAsync without waiting. name=" + name.value());
+        }
+    }
+
+    private boolean isWorker(Place place) {
+        MergeQueue queue = queues.get(place);
+        return queue != null && queue.isCalledByWorker();
     }
 
     private void check(LockName name, String text) {

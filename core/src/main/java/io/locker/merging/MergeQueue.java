@@ -50,6 +50,7 @@ final class MergeQueue {
 
     private @Nullable WorkClaim current;
     private volatile @Nullable MergeTurn turn;
+    private volatile @Nullable Thread workerThread;
     private boolean running;
     private boolean dropped;
     private int failures;
@@ -159,13 +160,21 @@ final class MergeQueue {
         return present == null ? CompletableFuture.completedFuture(true) : present.over();
     }
 
+    /** Whether the calling thread is the one that has the turn. */
+    boolean isCalledByWorker() {
+        return Thread.currentThread().equals(workerThread);
+    }
+
     private void work(MergeTurn turn, List<Submission> claimed) {
         this.turn = turn;
         RuntimeException why = new OutcomeUnknownException("The turn was lost. name=" + name.value(), null);
+        workerThread = Thread.currentThread();
         try {
             turn.run(claimed);
         } catch (RuntimeException | Error e) {
             why = new IllegalStateException("Merging failed in a way that it should not. name=" + name.value(), e);
+        } finally {
+            workerThread = null;
         }
         if (!turn.unanswered().isEmpty()) {
             tryAgain(turn.unanswered(), why, true);

@@ -216,6 +216,19 @@ class MergePointTest {
     }
 
     @Test
+    void aWorkerThatWouldWaitForItselfIsRefused() throws Exception {
+        MergePointRegistry client = lock.client("a");
+        MergePoint<Integer, Integer> inner = point(client, Shop.open());
+        MergePoint<Integer, Integer> outer =
+                client.mergePoint(FakeLock.NAME, Shop.NUMBERS, batch -> batch.settleAll(inner.submit(1)));
+
+        assertThatThrownBy(() -> get(outer.submitAsync(1)))
+                .hasCauseInstanceOf(OperationFailedException.class)
+                .hasMessageContaining("would wait for itself");
+        assertThat(inner.submit(3)).isEqualTo(3);
+    }
+
+    @Test
     void whatIsTooLongIsRefused() {
         MergePoint<String, String> texts = lock.client("a")
                 .mergePoint(FakeLock.NAME, MergeOptions.text().longestResult(3), batch -> batch.settleAll("1234"));

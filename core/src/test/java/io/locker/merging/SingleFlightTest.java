@@ -145,4 +145,13 @@ class SingleFlightTest {
                 .isInstanceOf(OperationFailedException.class)
                 .hasMessageContaining("limit=60000");
     }
+
+    @Test
+    void aComputationThatWouldWaitForItselfIsRefused() {
+        SingleFlight<String> flight = flight(lock.client("a"));
+
+        assertThatThrownBy(() -> flight.get(() -> flight.get(() -> "inner"), Duration.ofSeconds(20)))
+                .isInstanceOf(OperationFailedException.class)
+                .hasMessageContaining("would wait for itself");
+    }
 }
