@@ -94,7 +94,7 @@ public final class MergeOptions<O, R> {
 
     private static int check(String what, int value, int most) {
         if (value < 1 || value > most) {
-            throw new IllegalArgumentException("A bound is out of bounds. " + what + "=" + value + " most=" + most);
+            throw new IllegalArgumentException("An option is out of range. " + what + "=" + value + " min=1 max=" + most);
         }
         return value;
     }

@@ -153,9 +153,9 @@ public final class MergePointRegistry {
     }
 
     private static long nanos(@Nullable Duration longest) {
-        if (longest != null && (longest.toMillis() < 1 || longest.toDays() > 3650)) {
+        if (longest != null && (longest.compareTo(Duration.ofMillis(1)) < 0 || longest.toDays() > 3650)) {
             throw new IllegalArgumentException(
-                    "The time to wait is 1 ms at least and ten years at most. longest=" + longest);
+                    "The time to wait is 1 ms at least and ten years at most. timeout=" + longest);
         }
         return longest == null ? 0 : longest.toNanos();
     }

@@ -81,11 +81,21 @@ public final class LockElection implements Election {
     public Candidate join(String candidate, Body body) {
         Objects.requireNonNull(candidate, "candidate");
         Objects.requireNonNull(body, "body");
-        AcquireOptions options = AcquireOptions.defaults().purpose(candidate);
         if (candidate.isBlank()) {
             throw new IllegalArgumentException("A candidate needs a name that is not blank. election=" + name());
         }
-        return new LockCandidate(this, options, body).start();
+        return new LockCandidate(this, optionsOf(candidate), body).start();
+    }
+
+    private AcquireOptions optionsOf(String candidate) {
+        try {
+            return AcquireOptions.defaults().purpose(candidate);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "The name of a candidate has at most 200 characters, no control characters, and no half of a"
+                            + " surrogate pair. election=" + name() + " length=" + candidate.length(),
+                    e);
+        }
     }
 
     @Override

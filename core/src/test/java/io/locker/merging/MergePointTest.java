@@ -229,6 +229,15 @@ class MergePointTest {
     }
 
     @Test
+    void aTimeoutOfAnySizeIsRefusedInASentence() {
+        MergePoint<Integer, Integer> point = point(lock.client("a"), Shop.open());
+
+        assertThatThrownBy(() -> point.submit(1, Duration.ofSeconds(Long.MAX_VALUE)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("ten years at most");
+    }
+
+    @Test
     void whatIsTooLongIsRefused() {
         MergePoint<String, String> texts = lock.client("a")
                 .mergePoint(FakeLock.NAME, MergeOptions.text().longestResult(3), batch -> batch.settleAll("1234"));
