@@ -9,8 +9,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * <pre>{@code
  * MergePoint<String, String> journal = locker.mergePoint("journal", MergeOptions.text(), batch -> {
+ *     batch.settleAll("written"); // counts only if the worker returns
  *     append(batch.values()); // once for all who wait, on any machine
- *     batch.settleAll("written");
  * });
  * journal.submit("order 42 is shipped"); // returns when it is written
  * }</pre>
@@ -84,6 +84,7 @@ public interface MergePoint<O, R> {
      * @param operation what is to be done
      * @return a future of the result, which completes exceptionally with what {@link #submit(Object)} would throw. Its
      *     stages run on the client's callback thread
+     * @throws LimitReachedException at once, if the operation is too long or too many wait in this client
      */
     CompletableFuture<R> submitAsync(O operation);
 

@@ -35,8 +35,8 @@ final class Merging {
     void note() throws InterruptedException {
         // region merge-journal
         MergePoint<String, String> journal = locker.mergePoint("journal", MergeOptions.text(), batch -> {
+            batch.settleAll("written"); // counts only if the worker returns
             append(batch.values()); // once for all who wait, on any machine
-            batch.settleAll("written");
         });
         journal.submit("order 42 is shipped"); // returns when it is written
         // endregion
