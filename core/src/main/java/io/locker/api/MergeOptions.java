@@ -94,7 +94,8 @@ public final class MergeOptions<O, R> {
 
     private static int check(String what, int value, int most) {
         if (value < 1 || value > most) {
-            throw new IllegalArgumentException("An option is out of range. " + what + "=" + value + " min=1 max=" + most);
+            throw new IllegalArgumentException(
+                    "An option is out of range. " + what + "=" + value + " min=1 max=" + most);
         }
         return value;
     }

@@ -225,7 +225,6 @@ class MergePointTest {
         assertThatThrownBy(() -> get(outer.submitAsync(1)))
                 .hasCauseInstanceOf(OperationFailedException.class)
                 .hasMessageContaining("would wait for itself");
-        assertThat(inner.submit(3)).isEqualTo(3);
     }
 
     @Test

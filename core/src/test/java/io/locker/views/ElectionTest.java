@@ -188,4 +188,11 @@ class ElectionTest {
                 .filter(thread -> thread.getName().equals("locker-election-observer"))
                 .toList();
     }
+
+    @Test
+    void aNameThatIsTooLongIsRefusedAsTheCandidatesName() {
+        assertThatThrownBy(() -> election.join("a".repeat(201), leadership -> {}))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("name of a candidate", "length=201");
+    }
 }

@@ -176,7 +176,8 @@ final class RedisConnector implements AutoCloseable {
             // One that comes too late is of no use.
             var unused = opening.thenCompose(StatefulRedisConnection::closeAsync);
             throw new BrokenConnectionException(
-                    DeliveryStatus.NOT_SENT, new TimeoutException("No connection was made within the request timeout."));
+                    DeliveryStatus.NOT_SENT,
+                    new TimeoutException("No connection was made within the request timeout."));
         }
         Throwable failure = opening.handle((done, failed) -> failed).join();
         if (failure == null) {
