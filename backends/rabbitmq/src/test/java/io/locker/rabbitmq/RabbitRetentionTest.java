@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.rabbitmq.client.Channel;
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
@@ -112,7 +113,9 @@ final class RabbitRetentionTest {
             log.follow(1, late);
             late.awaitEnd();
 
-            try (Locker newcomer = Locker.open(testStream.uri())) {
+            // It reads many megabytes before it can answer.
+            LockerOptions options = LockerOptions.defaults().withRequestTimeout(Await.EVENTUALLY);
+            try (Locker newcomer = Locker.open(testStream.uri(), options)) {
                 assertThat(newcomer.lock("held").inspect().isFree()).isFalse();
             }
             assertThat(held.isValid()).isTrue();
