@@ -108,8 +108,8 @@
 
     <test.excludedGroups>slow</test.excludedGroups>
     <test.full>false</test.full>
-    <!-- Tests beside each other, for each core. Most of them wait for leases to end; more than this, and leases end that
-      should not. -->
+    <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in the
+      testkit runs fewer while the processors are overloaded. -->
     <test.threadsPerCore>5</test.threadsPerCore>
     <test.secondRuns>1</test.secondRuns>
     <!-- The phase of tests tagged "alone", in a module that has some: they run after the others, one class at a time. -->

@@ -1,0 +1,53 @@
+package io.locker.testkit.load;
+
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+
+/**
+ * Holds the start of a test back while the processors are overloaded. Tests that wait can run in dozens. If as many
+ * start programs or compute, each gets a few percent of a processor, and leases and requests run out of time for no
+ * fault. One more test would not end the build sooner then.
+ *
+ * <p>Found by JUnit where the detection of extensions is on. Does nothing unless tests run in parallel.
+ */
+public final class ParallelTestThrottle implements BeforeEachCallback {
+    /** Enough to keep a processor busy, while each thread still gets a good share of it. */
+    private static final double MAX_THREADS_PER_PROCESSOR = 2.5;
+
+    /** Long enough for a test that has just started to show in the load. */
+    private static final Duration STEP = Duration.ofMillis(100);
+
+    private static final ConcurrencyLimit LIMIT = followingTheLoad();
+
+    /** For {@link java.util.ServiceLoader}. */
+    public ParallelTestThrottle() {}
+
+    @Override
+    public void beforeEach(ExtensionContext context) throws InterruptedException {
+        if (context.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::parseBoolean)
+                .orElse(false)) {
+            LIMIT.acquire();
+            // JUnit closes it when the test has ended, however it ends.
+            AutoCloseable permit = LIMIT::release;
+            context.getStore(Namespace.create(ParallelTestThrottle.class)).put("permit", permit);
+        }
+    }
+
+    private static ConcurrencyLimit followingTheLoad() {
+        ConcurrencyLimit limit = new ConcurrencyLimit();
+        Thread thread = new Thread(() -> follow(new CpuLoadMeter(CpuLoadMeter.OF_LINUX), limit), "test-throttle");
+        thread.setDaemon(true);
+        thread.start();
+        return limit;
+    }
+
+    private static void follow(CpuLoadMeter load, ConcurrencyLimit limit) {
+        while (true) {
+            limit.adjust(load.sample() > MAX_THREADS_PER_PROCESSOR);
+            LockSupport.parkNanos(STEP.toNanos());
+        }
+    }
+}
