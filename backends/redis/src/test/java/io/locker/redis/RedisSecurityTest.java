@@ -120,7 +120,7 @@ final class RedisSecurityTest {
         void aCertificateThatNobodyTrustsIsRefused() throws Exception {
             TestServer server = start(certified("san=ip:127.0.0.1"));
 
-            assertThatThrownBy(() -> Locker.open(server.url()))
+            assertThatThrownBy(() -> Locker.open(server.url(), RedisTestStore.LONG_LEASE))
                     .isInstanceOf(BackendUnavailableException.class)
                     .hasMessageStartingWith("Redis cannot be reached.")
                     .hasMessageContaining("certification path");
@@ -130,7 +130,8 @@ final class RedisSecurityTest {
         void aCertificateOfAnotherHostIsRefused() throws Exception {
             TestServer server = start(certified("san=ip:127.0.0.2"));
 
-            assertThatThrownBy(() -> Locker.open(server.url() + "?ca=" + folder.resolve("server.crt")))
+            assertThatThrownBy(() -> Locker.open(
+                            server.url() + "?ca=" + folder.resolve("server.crt"), RedisTestStore.LONG_LEASE))
                     .isInstanceOf(BackendUnavailableException.class)
                     .hasMessageContaining("127.0.0.1");
         }
@@ -213,7 +214,7 @@ final class RedisSecurityTest {
             allow(listed().replace("~{locker}:*", "~other:*"));
 
             assertThatThrownBy(() -> {
-                        try (Locker locker = Locker.open(uri())) {
+                        try (Locker locker = Locker.open(uri(), RedisTestStore.LONG_LEASE)) {
                             locker.lock("orders/42")
                                     .acquire(within(Duration.ofHours(1)))
                                     .close();
@@ -229,7 +230,7 @@ final class RedisSecurityTest {
             allow(listed().replace("&{locker}:w:*", "resetchannels"));
 
             assertThatThrownBy(() -> {
-                        try (Locker locker = Locker.open(uri())) {
+                        try (Locker locker = Locker.open(uri(), RedisTestStore.LONG_LEASE)) {
                             locker.lock("orders/42")
                                     .acquire(within(Duration.ofHours(1)))
                                     .close();

@@ -5,6 +5,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
+import io.locker.testkit.Await;
 import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -16,7 +17,8 @@ import java.util.concurrent.atomic.AtomicLong;
 /** A prefix of its own on a server: what one test has of it. */
 final class RedisTestStore {
     /** For clients whose lease must not end by accident. */
-    static final LockerOptions LONG_LEASE = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
+    static final LockerOptions LONG_LEASE =
+            LockerOptions.defaults().withLease(Duration.ofSeconds(30)).withRequestTimeout(Await.SOON);
 
     static final Duration TIMEOUT = Duration.ofSeconds(15);
 

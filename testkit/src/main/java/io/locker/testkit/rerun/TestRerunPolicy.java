@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -30,6 +31,10 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
     static final int AT_MOST = 3;
 
     private static final Duration NO_STAND_STILL = Duration.ofSeconds(1);
+
+    /** A check of an exception does not have that exception as its cause. It quotes it, with the stack. */
+    private static final Pattern QUOTED_TIMEOUT =
+            Pattern.compile("(BackendUnavailableException|OutcomeUnknownException|Await\\$OutOfTime): .*\\R\\s+at ");
 
     /** Why a test failed, and whether the machine stood still meanwhile. */
     private record Failure(Throwable why, boolean stoodStill) {}
@@ -106,7 +111,11 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
         for (Throwable why = failure; why != null; why = why.getCause()) {
             if (why instanceof Await.OutOfTime
                     || why instanceof BackendUnavailableException
-                    || why instanceof OutcomeUnknownException) {
+                    || why instanceof OutcomeUnknownException
+                    || (why instanceof AssertionError
+                            && QUOTED_TIMEOUT
+                                    .matcher(String.valueOf(why.getMessage()))
+                                    .find())) {
                 return true;
             }
         }

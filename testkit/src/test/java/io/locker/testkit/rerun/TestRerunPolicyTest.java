@@ -1,14 +1,17 @@
 package io.locker.testkit.rerun;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,27 @@ final class TestRerunPolicyTest {
         TestRerunPolicy.forget(String.class);
         assertThat(failuresOf("findsTwoHolders")).isOne();
         assertThat(RUNS).hasValue(1);
+    }
+
+    @Test
+    void aCheckThatMetATimeoutInsteadOfTheExpectedFailureRanOutOfTime() {
+        Throwable timeout = new BackendUnavailableException("Nobody answers.", null);
+
+        assertThat(List.<ThrowingCallable>of(
+                        () -> assertThat(timeout).hasMessageContaining("certificate"),
+                        
+                        () -> assertThat(timeout).hasStackTraceContaining("NOPERM"),
+                        () -> assertThat(timeout).isInstanceOf(IllegalStateException.class)))
+                .allMatch(check -> TestRerunPolicy.timeRanOut(catchThrowable(check)));
+    }
+
+    @Test
+    void aCheckThatExpectedATimeoutInVainDidNotRunOutOfTime() {
+        Throwable other = new IllegalStateException("Two hold the lock.");
+
+        Throwable failed = catchThrowable(() -> assertThat(other).isInstanceOf(BackendUnavailableException.class));
+
+        assertThat(TestRerunPolicy.timeRanOut(failed)).isFalse();
     }
 
     @Test
