@@ -44,18 +44,11 @@ final class ArchitectureRules {
         rooms.put("tableclient", List.of("api", "spi", "statemachine", "service", "protocol", "replica"));
         rooms.put("views", List.of("api", "spi"));
         rooms.put("merging", List.of("api", "spi"));
+        rooms.put("driver", List.of("api", "spi", "statemachine", "service", "protocol", "replica", "tableclient"));
+        rooms.put("hold", List.of("api", "spi", "statemachine", "protocol", "driver"));
         rooms.put(
                 "client",
-                List.of(
-                        "api",
-                        "spi",
-                        "statemachine",
-                        "service",
-                        "protocol",
-                        "replica",
-                        "tableclient",
-                        "views",
-                        "merging"));
+                List.of("api", "spi", "statemachine", "service", "protocol", "driver", "hold", "views", "merging"));
         return rooms;
     }
 
@@ -131,7 +124,7 @@ final class ArchitectureRules {
         return noMethods()
                 .that()
                 .areDeclaredInClassesThat()
-                .resideInAPackage(in("client"))
+                .resideInAnyPackage(in("client"), in("hold"), in("driver"))
                 .should()
                 .haveModifier(JavaModifier.SYNCHRONIZED)
                 .allowEmptyShould(true);

@@ -7,6 +7,15 @@ import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.driver.BackendAdapter;
+import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.LockInfoFactory;
+import io.locker.driver.SessionDriver;
+import io.locker.hold.ClientHold;
+import io.locker.hold.HoldTerms;
+import io.locker.hold.LocalDeadlockDetector;
+import io.locker.hold.LockFailureTranslator;
+import io.locker.hold.TimedWaits;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import io.locker.spi.Capability;
@@ -158,13 +167,13 @@ final class AcquireAttempt {
     private void send() {
         client.refuseIfClosed(" name=" + what.name().value());
         if (!what.options().holdAtLeast().isZero()) {
-            client.requireTime("A lock cannot stay taken for a least time", what.name());
+            client.context().requireTime("A lock cannot stay taken for a least time", what.name());
         }
         if (!what.demand().isExclusive()) {
-            client.requireShared("A lock cannot be shared or have permits", what.name());
+            client.context().requireShared("A lock cannot be shared or have permits", what.name());
         }
         if (what.waitMode() == LockOperation.WaitMode.TICKET) {
-            client.requireQueue("No ticket can be drawn", what.name());
+            client.context().requireQueue("No ticket can be drawn", what.name());
         }
         BackendAdapter adapter = client.adapterOf(what.name());
         SessionDriver session =
@@ -257,13 +266,16 @@ final class AcquireAttempt {
 
     private void granted(ClaimUpdateTracker own, ClaimUpdate.Granted granted) {
         AcquireOptions options = what.options();
-        HoldTerms terms = HoldTerms.of(client, what, granted.lock());
-        own.keptBy(keeper);
+        HoldTerms terms = HoldTerms.of(client.context(), what.name(), options, granted.lock());
+        KeptLock kept = keeper;
+        if (kept != null) {
+            own.keptUntil(kept::end);
+        }
         own.actsFor(client.actorHere(options));
         if (observed) {
             own.recordHoldEnd();
         }
-        ClientHold hold = new ClientHold(client, own, granted.grant(), terms);
+        ClientHold hold = new ClientHold(client.holdContext(), own, granted.grant(), terms);
         if (granted.number() != 0 || what.waitMode() != LockOperation.WaitMode.TICKET) {
             ticketNumber.complete(granted.number());
         }

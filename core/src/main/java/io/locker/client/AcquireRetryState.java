@@ -2,6 +2,7 @@ package io.locker.client;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.hold.ClientHold;
 import io.locker.protocol.ClaimUpdate;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

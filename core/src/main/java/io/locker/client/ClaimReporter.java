@@ -2,6 +2,7 @@ package io.locker.client;
 
 import io.locker.api.ClaimObserver;
 import io.locker.api.LockObserver;
+import io.locker.hold.ClientHold;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;

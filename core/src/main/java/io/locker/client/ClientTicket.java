@@ -3,6 +3,7 @@ package io.locker.client;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.Ticket;
+import io.locker.hold.LockFailureTranslator;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;

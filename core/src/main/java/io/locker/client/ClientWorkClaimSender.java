@@ -1,10 +1,18 @@
 package io.locker.client;
 
+import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.driver.BackendAdapter;
+import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.SessionDriver;
+import io.locker.hold.ClientHold;
+import io.locker.hold.HoldTerms;
+import io.locker.hold.LeakDetectingHold;
+import io.locker.hold.LockFailureTranslator;
 import io.locker.merging.WorkClaimSender;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
@@ -102,14 +110,8 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         }
 
         private void granted(ClaimUpdateTracker from, ClaimUpdate.Granted granted) {
-            HoldTerms terms = new HoldTerms(
-                    name,
-                    client.time().nanos(),
-                    Long.MAX_VALUE,
-                    0,
-                    LockInfoFactory.attached(
-                            granted.lock().attached(), granted.lock().now()));
-            ClientHold hold = new ClientHold(client, from, granted.grant(), terms);
+            HoldTerms terms = HoldTerms.of(client.context(), name, AcquireOptions.defaults(), granted.lock());
+            ClientHold hold = new ClientHold(client.holdContext(), from, granted.grant(), terms);
             if (client.isClosed()) {
                 fail(LockClient.closedMeanwhile(name));
                 hold.lose(Loss.Reason.CLOSED, "");
@@ -173,7 +175,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         public void settle(Map<String, String> results) {
             Map<ClaimId, String> byClaim = new LinkedHashMap<>();
             results.forEach((claim, result) -> byClaim.put(ClaimId.parse(claim), result));
-            ClaimUpdate unused = hold.answerTo(new LockOperation.Settle(handle.id(), byClaim));
+            ClaimUpdate unused = hold.changes().answerTo(new LockOperation.Settle(handle.id(), byClaim));
         }
 
         @Override

@@ -8,6 +8,8 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.Release;
+import io.locker.hold.ClientHold;
+import io.locker.hold.LeakDetectingHold;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.locker.client;
 
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
+import io.locker.hold.ClientHold;
+import io.locker.hold.LeakDetectingHold;
 import io.locker.protocol.KeptGrant;
 import io.locker.protocol.KeptGrant.Phase;
 import io.locker.spi.TimeSource;

@@ -3,6 +3,8 @@ package io.locker.client;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.hold.ClientHold;
+import io.locker.hold.LeakDetectingHold;
 import io.locker.protocol.KeptGrant;
 import io.locker.spi.Capability;
 import java.time.Duration;

@@ -13,25 +13,30 @@ import io.locker.api.LockName;
 import io.locker.api.LockObserver;
 import io.locker.api.Loss;
 import io.locker.api.MultiLock;
-import io.locker.api.NotPermittedException;
-import io.locker.api.OutcomeUnknownException;
+import io.locker.driver.BackendAdapter;
+import io.locker.driver.ClientContext;
+import io.locker.driver.ClientThreads;
+import io.locker.driver.PartitionRouter;
+import io.locker.driver.SessionDriver;
+import io.locker.driver.SessionPool;
+import io.locker.hold.ClientHold;
+import io.locker.hold.HoldContext;
+import io.locker.hold.LeakDetectingHold;
+import io.locker.hold.LocalDeadlockDetector;
+import io.locker.hold.LockFailureTranslator;
+import io.locker.hold.TimedWaits;
+import io.locker.hold.UnicodeValidation;
 import io.locker.merging.MergePointRegistry;
-import io.locker.protocol.ClaimUpdate;
-import io.locker.protocol.LockOperation;
-import io.locker.replica.ParticipantSettings;
 import io.locker.service.ServiceConnector;
+import io.locker.spi.Backend;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.PartitionedLog;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
-import io.locker.statemachine.ClaimId;
-import io.locker.statemachine.ClaimOrigin;
-import io.locker.statemachine.Demand;
 import io.locker.views.LockElection;
 import io.locker.views.OrderedMultiLock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -40,23 +45,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A client of one backend: its sessions and its threads, and what can be asked of them. */
 public final class LockClient implements AutoCloseable {
-    private final Settings settings;
-    private final ClientThreads threads = new ClientThreads();
-    private final SessionPool sessions = new SessionPool(this);
-    private final PartitionRouter places;
+    private final ClientContext context;
+    private final HoldContext holdContext;
+    private final SessionPool sessions;
+    private final PartitionRouter router;
     private final KeptLocks keptLocks;
     private final Set<AcquireAttempt> pollingAttempts = ConcurrentHashMap.newKeySet();
-    private final LocalDeadlockDetector actorWaits = new LocalDeadlockDetector();
+
     private final ClaimReporter reporter = new ClaimReporter(this);
-    private final AtomicLong breaks = new AtomicLong();
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final HoldBreaker breaker = new HoldBreaker(this);
     private final AtomicReference<@Nullable MergePointRegistry> mergePoints = new AtomicReference<>();
 
     /**
@@ -78,9 +81,7 @@ public final class LockClient implements AutoCloseable {
      * @param settings how to work
      */
     public LockClient(StoreBackend store, Settings settings) {
-        this.settings = settings;
-        places = new PartitionRouter(this, store, List.of(new StoreAdapter(this, store)));
-        keptLocks = new KeptLocks(this, settings.keepsLocks());
+        this(store, settings, context -> new PartitionRouter(context, store));
     }
 
     /**
@@ -90,14 +91,7 @@ public final class LockClient implements AutoCloseable {
      * @param settings how to work
      */
     public LockClient(PartitionedLog log, Settings settings) {
-        this.settings = settings;
-        places = new PartitionRouter(
-                this,
-                log,
-                log.partitions().stream()
-                        .map(one -> new LogAdapter(this, one, ParticipantSettings.of(SessionPool.newId())))
-                        .toList());
-        keptLocks = new KeptLocks(this, settings.keepsLocks());
+        this(log, settings, context -> new PartitionRouter(context, log));
     }
 
     /**
@@ -107,34 +101,53 @@ public final class LockClient implements AutoCloseable {
      * @param settings how to work
      */
     public LockClient(ServiceConnector service, Settings settings) {
-        this.settings = settings;
-        ParticipantSettings figures = ParticipantSettings.of(SessionPool.newId());
-        places = new PartitionRouter(this, service, List.of(new ServiceAdapter(this, service, figures)));
+        this(service, settings, context -> new PartitionRouter(context, service));
+    }
+
+    private LockClient(Backend backend, Settings settings, Function<ClientContext, PartitionRouter> routing) {
+        context = new ClientContext(
+                settings.time(),
+                settings.lease(),
+                settings.requestTimeout(),
+                settings.holder(),
+                backend.capabilities());
+        sessions = new SessionPool(context);
+        router = routing.apply(context);
         keptLocks = new KeptLocks(this, settings.keepsLocks());
+        holdContext = new HoldContext(context, new LocalDeadlockDetector(), keptLocks::contended);
+        TimedWaits.register(sessions);
+    }
+
+    ClientContext context() {
+        return context;
+    }
+
+    HoldContext holdContext() {
+        return holdContext;
     }
 
     TimeSource time() {
-        return settings.time();
+        return context.time();
     }
 
     Duration lease() {
-        return settings.lease();
+        return context.lease();
     }
 
     Duration requestTimeout() {
-        return settings.requestTimeout();
+        return context.requestTimeout();
     }
 
     String holder() {
-        return settings.holder();
+        return context.holder();
     }
 
     BackendAdapter adapterOf(LockName name) {
-        return places.of(name);
+        return router.of(name);
     }
 
     ClientThreads threads() {
-        return threads;
+        return context.threads();
     }
 
     SessionPool sessions() {
@@ -160,7 +173,7 @@ public final class LockClient implements AutoCloseable {
 
     /** Who waits for whom in this client. */
     LocalDeadlockDetector actorWaits() {
-        return actorWaits;
+        return holdContext.deadlocks();
     }
 
     /** The actor of claims for which this client looks for circles of waiting; empty if the backend does so itself. */
@@ -181,7 +194,7 @@ public final class LockClient implements AutoCloseable {
     }
 
     boolean isClosed() {
-        return closed.get();
+        return context.isClosed();
     }
 
     /**
@@ -213,7 +226,9 @@ public final class LockClient implements AutoCloseable {
      * @return their description
      */
     public MultiLock all(List<LockName> names) {
-        return places.all(names);
+        return router.grantsAtomically(names)
+                ? new AtomicMultiLock(this, names)
+                : new OrderedMultiLock(names, name -> lock(name, LockMode.EXCLUSIVE), time());
     }
 
     /**
@@ -223,7 +238,7 @@ public final class LockClient implements AutoCloseable {
      * @return its description
      */
     public Election election(LockName name) {
-        requireShared("No election can be held", name);
+        context.requireShared("No election can be held", name);
         ClientLock lock = new ClientLock(this, name, LockMode.UPDATE);
         return new LockElection(
                 lock,
@@ -238,7 +253,7 @@ public final class LockClient implements AutoCloseable {
      * @return where to make them
      */
     public MergePointRegistry mergePoints(LockName name) {
-        requireQueue("No work can be merged", name);
+        context.requireQueue("No work can be merged", name);
         MergePointRegistry present = mergePoints.get();
         if (present == null) {
             mergePoints.compareAndSet(
@@ -246,11 +261,6 @@ public final class LockClient implements AutoCloseable {
             present = Objects.requireNonNull(mergePoints.get());
         }
         return present;
-    }
-
-    /** Several locks that are taken one after the other. */
-    MultiLock inOrder(List<LockName> names) {
-        return new OrderedMultiLock(names, name -> lock(name, LockMode.EXCLUSIVE), time());
     }
 
     /**
@@ -268,7 +278,7 @@ public final class LockClient implements AutoCloseable {
         UnicodeValidation.whole("prefix", prefix);
         UnicodeValidation.whole("after", after);
         refuseIfClosed("");
-        return places.names(prefix, after, limit);
+        return router.names(prefix, after, limit);
     }
 
     /**
@@ -277,33 +287,13 @@ public final class LockClient implements AutoCloseable {
      * @return its capabilities
      */
     public Capabilities capabilities() {
-        return places.capabilities();
+        return context.capabilities();
     }
 
     /** What is asked of a closed client is refused, whatever the closed store would say. */
     void refuseIfClosed(String fields) {
         if (isClosed()) {
             throw new IllegalStateException("The client is closed." + fields);
-        }
-    }
-
-    /** Refuses what needs a clock that all clients share. */
-    void requireTime(String what, LockName name) {
-        require(Capability.STORE_TIME, what, "has no time of its own", name);
-    }
-
-    void requireShared(String what, LockName name) {
-        require(Capability.SHARED, what, "has exclusive locks only", name);
-    }
-
-    void requireQueue(String what, LockName name) {
-        require(Capability.FIFO, what, "keeps no queue", name);
-    }
-
-    private void require(Capability needed, String what, String lack, LockName name) {
-        if (!capabilities().has(needed)) {
-            throw new NotPermittedException(
-                    what + ", for this backend " + lack + ". name=" + name.value() + " missing=" + needed, null);
         }
     }
 
@@ -325,9 +315,7 @@ public final class LockClient implements AutoCloseable {
      */
     public List<LockInfo> inspectAll(List<LockName> names) {
         refuseIfClosed("");
-        return !names.isEmpty() && adapterOf(names.get(0)) instanceof StoreAdapter store
-                ? store.inspectAll(names)
-                : names.stream().map(this::inspect).toList();
+        return router.inspectAll(names, this::inspect);
     }
 
     /** Nobody waits for the answer: during an outage that would take the threads which reconnect and retry. */
@@ -336,55 +324,7 @@ public final class LockClient implements AutoCloseable {
     }
 
     LockInfo breakHolds(LockName name, String reason) {
-        LockInfo before = inspect(name);
-        if (before.holders().stream().anyMatch(RecallingTryAcquire::mayBeUnused)
-                && (recall(name) || hasPassedOn(name, before))) {
-            return before;
-        }
-        BackendAdapter adapter = adapterOf(name);
-        SessionDriver session = sessions.open(adapter, lease());
-        CompletableFuture<ClaimUpdate> done = new CompletableFuture<>();
-        ClaimId id = new ClaimId("break", breaks.incrementAndGet());
-        ClaimUpdateTracker handle = adapter.want(
-                name, session, new LockOperation.BreakHolds(id, holder(), reason), (from, told) -> done.complete(told));
-        ClaimUpdate update = TimedWaits.awaitUpdate(this, done, handle.driver());
-        handle.driver().awaitDelivery(); // the same answer ends this client's own holds
-        handle.driver().forget(handle);
-        if (update instanceof ClaimUpdate.Failed failed) {
-            throw LockFailureTranslator.about("name=" + name.value(), failed.why());
-        }
-        if (update == null) {
-            throw new OutcomeUnknownException(
-                    "The backend did not answer in time, and the lock may be broken later. name=" + name.value(), null);
-        }
-        return before;
-    }
-
-    /** During a recall the lock may go to an earlier waiter, and the break is not meant for that one. */
-    private boolean hasPassedOn(LockName name, LockInfo before) {
-        String keeper = before.holders().get(0).session();
-        return inspect(name).holders().stream()
-                .noneMatch(holder -> holder.isKept() && holder.session().equals(keeper));
-    }
-
-    /**
-     * Ends the keeping of a lock before a break, so that the keeper begins no hold on the broken grant. Says whether
-     * the lock came back, which leaves nothing to break.
-     */
-    private boolean recall(LockName name) {
-        AcquireParameters briefly = new AcquireParameters(
-                name,
-                Demand.exclusive(),
-                AcquireOptions.within(Duration.ofMillis(ClaimOrigin.RECALL_MILLIS)),
-                LockOperation.WaitMode.QUEUE);
-        try {
-            Optional<ClientHold> hold =
-                    AcquireAttempt.unobserved(this, briefly).start().join();
-            hold.ifPresent(ClientHold::close);
-            return hold.isPresent();
-        } catch (LockException refused) {
-            return false; // a user may have the right to break a lock, and not to take it
-        }
+        return breaker.breakHolds(name, reason);
     }
 
     /** Takes a lock if it is free now. */
@@ -395,7 +335,7 @@ public final class LockClient implements AutoCloseable {
     /** Starts an attempt on a thread of the client. */
     CompletableFuture<Hold> acquireAsync(AcquireAttempt acquiring) {
         CompletableFuture<Hold> promise = promise(acquiring);
-        threads.requestOrRun(acquiring::start);
+        threads().requestOrRun(acquiring::start);
         return promise;
     }
 
@@ -412,7 +352,7 @@ public final class LockClient implements AutoCloseable {
             }
         };
         Thread asking = Thread.currentThread();
-        acquiring.whenDone(threads.callbacks(), (hold, failure) -> {
+        acquiring.whenDone(threads().callbacks(), (hold, failure) -> {
             if (failure != null) {
                 promise.completeExceptionally(failure);
             } else if (hold.isEmpty()) {
@@ -437,7 +377,7 @@ public final class LockClient implements AutoCloseable {
 
     @Override
     public void close() {
-        if (!closed.compareAndSet(false, true)) {
+        if (!context.markClosed()) {
             return;
         }
         pollingAttempts.forEach(AcquireAttempt::endWithClient);
@@ -447,10 +387,7 @@ public final class LockClient implements AutoCloseable {
             merging.close(closeBy);
         }
         List<SessionDriver> open = sessions.close();
-        List<ClientHold> holds = new ArrayList<>();
-        for (SessionDriver session : open) {
-            holds.addAll(session.holds());
-        }
+        List<ClientHold> holds = open.stream().flatMap(ClientHold::of).toList();
         for (ClientHold hold : holds) {
             hold.lose(Loss.Reason.CLOSED, "");
         }
@@ -462,7 +399,7 @@ public final class LockClient implements AutoCloseable {
         lingering.forEach(hold -> hold.handle().awaitEnd(closeBy, time()));
         open.forEach(session -> session.adapter().sessionEnded(session, LockClient::closedMeanwhile));
         open.forEach(session -> session.close(closeBy));
-        threads.close();
-        places.close();
+        threads().close();
+        router.close();
     }
 }

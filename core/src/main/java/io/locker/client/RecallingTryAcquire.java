@@ -4,6 +4,7 @@ import io.locker.api.DeadlockException;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
+import io.locker.hold.LockFailureTranslator;
 import io.locker.protocol.KeptGrant;
 import io.locker.statemachine.ClaimOrigin;
 import java.time.Duration;

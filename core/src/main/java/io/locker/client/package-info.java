@@ -1,4 +1,4 @@
-/** The client engine: leases, waiting and the store protocol. */
+/** The locks that a program gets from a client, and how it acquires them. */
 @NullMarked
 package io.locker.client;
 

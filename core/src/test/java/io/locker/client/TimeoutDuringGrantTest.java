@@ -6,6 +6,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
+import io.locker.hold.HoldTerms;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.TimeSource;
 import java.time.Duration;

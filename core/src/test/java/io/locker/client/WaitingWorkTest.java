@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
+import io.locker.driver.BackendAdapter;
+import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.SessionDriver;
 import io.locker.memory.MemoryBackendProvider;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;

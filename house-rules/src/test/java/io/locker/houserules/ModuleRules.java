@@ -28,6 +28,8 @@ final class ModuleRules {
             "memory",
             "protocol",
             "client",
+            "driver",
+            "hold",
             "replica",
             "tableclient",
             "service",

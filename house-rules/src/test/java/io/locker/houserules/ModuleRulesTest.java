@@ -59,6 +59,8 @@ class ModuleRulesTest {
                         "memory",
                         "protocol",
                         "client",
+                        "driver",
+                        "hold",
                         "replica",
                         "tableclient",
                         "service")

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.lang.model.type.TypeKind;
 
 /** Rules that class files cannot show: local variables, blocks, names and packages as they are written. */
@@ -37,11 +38,14 @@ final class SourceRules {
 
     /** A thread that waits for I/O inside such a block cannot be interrupted, and pins its carrier before Java 24. */
     static List<String> clientHasNoSynchronizedBlocks(Repository repository) {
-        return scanRoom(repository, "io.locker.client", (source, tree, found) -> {
-            if (tree instanceof SynchronizedTree) {
-                found.add("has a synchronized block");
-            }
-        });
+        return Stream.of("client", "hold", "driver")
+                .flatMap(room -> scanRoom(repository, "io.locker." + room, (source, tree, found) -> {
+                            if (tree instanceof SynchronizedTree) {
+                                found.add("has a synchronized block");
+                            }
+                        })
+                        .stream())
+                .toList();
     }
 
     /** A name says what is true, in one sentence without a prefix. */

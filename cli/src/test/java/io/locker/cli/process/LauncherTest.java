@@ -128,7 +128,7 @@ final class LauncherTest extends CommandTest {
             assertThat(run.exitCode()).as(run.err()).isZero();
             assertThat(log)
                     .content()
-                    .contains("io.locker.client.SessionPool$Use")
+                    .contains("io.locker.driver.SessionPool$Use")
                     .doesNotContain("java.lang.runtime.ObjectMethods");
         }
     }

@@ -1,0 +1,88 @@
+package io.locker.client;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.LockException;
+import io.locker.api.LockInfo;
+import io.locker.api.LockName;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.driver.BackendAdapter;
+import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.SessionDriver;
+import io.locker.hold.ClientHold;
+import io.locker.hold.LockFailureTranslator;
+import io.locker.hold.TimedWaits;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
+import io.locker.statemachine.ClaimId;
+import io.locker.statemachine.ClaimOrigin;
+import io.locker.statemachine.Demand;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Takes a lock away from its holders by force. */
+final class HoldBreaker {
+    private final LockClient client;
+    private final AtomicLong breaks = new AtomicLong();
+
+    HoldBreaker(LockClient client) {
+        this.client = client;
+    }
+
+    /** Returns the lock as it was before. */
+    LockInfo breakHolds(LockName name, String reason) {
+        LockInfo before = client.inspect(name);
+        if (before.holders().stream().anyMatch(RecallingTryAcquire::mayBeUnused)
+                && (recall(name) || hasPassedOn(name, before))) {
+            return before;
+        }
+        BackendAdapter adapter = client.adapterOf(name);
+        SessionDriver session = client.sessions().open(adapter, client.lease());
+        CompletableFuture<ClaimUpdate> done = new CompletableFuture<>();
+        ClaimId id = new ClaimId("break", breaks.incrementAndGet());
+        ClaimUpdateTracker handle = adapter.want(
+                name,
+                session,
+                new LockOperation.BreakHolds(id, client.holder(), reason),
+                (from, told) -> done.complete(told));
+        ClaimUpdate update = TimedWaits.awaitUpdate(client.context(), done, handle.driver());
+        handle.driver().awaitDelivery(); // the same answer ends this client's own holds
+        handle.driver().forget(handle);
+        if (update instanceof ClaimUpdate.Failed failed) {
+            throw LockFailureTranslator.about("name=" + name.value(), failed.why());
+        }
+        if (update == null) {
+            throw new OutcomeUnknownException(
+                    "The backend did not answer in time, and the lock may be broken later. name=" + name.value(), null);
+        }
+        return before;
+    }
+
+    /** During a recall the lock may go to an earlier waiter, and the break is not meant for that one. */
+    private boolean hasPassedOn(LockName name, LockInfo before) {
+        String keeper = before.holders().get(0).session();
+        return client.inspect(name).holders().stream()
+                .noneMatch(holder -> holder.isKept() && holder.session().equals(keeper));
+    }
+
+    /**
+     * Ends the keeping of a lock before a break, so that the keeper begins no hold on the broken grant. Says whether
+     * the lock came back, which leaves nothing to break.
+     */
+    private boolean recall(LockName name) {
+        AcquireParameters briefly = new AcquireParameters(
+                name,
+                Demand.exclusive(),
+                AcquireOptions.within(Duration.ofMillis(ClaimOrigin.RECALL_MILLIS)),
+                LockOperation.WaitMode.QUEUE);
+        try {
+            Optional<ClientHold> hold =
+                    AcquireAttempt.unobserved(client, briefly).start().join();
+            hold.ifPresent(ClientHold::close);
+            return hold.isPresent();
+        } catch (LockException refused) {
+            return false; // a user may have the right to break a lock, and not to take it
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.locker.driver;
+
+import io.locker.api.LockName;
+import io.locker.api.NotPermittedException;
+import io.locker.spi.Capabilities;
+import io.locker.spi.Capability;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** What all parts of one client share: its settings, its threads, what its backend can do, and whether it is closed. */
+public final class ClientContext {
+    private final TimeSource time;
+    private final Duration lease;
+    private final Duration requestTimeout;
+    private final String holder;
+    private final Capabilities capabilities;
+    private final ClientThreads threads = new ClientThreads();
+    private final AtomicBoolean closed = new AtomicBoolean();
+
+    /** The context of a client that is open. Starts no thread. */
+    public ClientContext(
+            TimeSource time, Duration lease, Duration requestTimeout, String holder, Capabilities capabilities) {
+        this.time = time;
+        this.lease = lease;
+        this.requestTimeout = requestTimeout;
+        this.holder = holder;
+        this.capabilities = capabilities;
+    }
+
+    public TimeSource time() {
+        return time;
+    }
+
+    /** The lease of holds that name none. */
+    public Duration lease() {
+        return lease;
+    }
+
+    public Duration requestTimeout() {
+        return requestTimeout;
+    }
+
+    /** Who the client is, as shown to others. */
+    public String holder() {
+        return holder;
+    }
+
+    public Capabilities capabilities() {
+        return capabilities;
+    }
+
+    public ClientThreads threads() {
+        return threads;
+    }
+
+    public boolean isClosed() {
+        return closed.get();
+    }
+
+    /** Marks the client as closed; true for the first caller only. */
+    public boolean markClosed() {
+        return closed.compareAndSet(false, true);
+    }
+
+    /** Refuses what needs a clock that all clients share. */
+    public void requireTime(String what, LockName name) {
+        require(Capability.STORE_TIME, what, "has no time of its own", name);
+    }
+
+    public void requireShared(String what, LockName name) {
+        require(Capability.SHARED, what, "has exclusive locks only", name);
+    }
+
+    public void requireQueue(String what, LockName name) {
+        require(Capability.FIFO, what, "keeps no queue", name);
+    }
+
+    private void require(Capability needed, String what, String lack, LockName name) {
+        if (!capabilities.has(needed)) {
+            throw new NotPermittedException(
+                    what + ", for this backend " + lack + ". name=" + name.value() + " missing=" + needed, null);
+        }
+    }
+}

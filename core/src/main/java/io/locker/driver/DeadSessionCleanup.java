@@ -1,0 +1,142 @@
+package io.locker.driver;
+
+import io.locker.api.LockException;
+import io.locker.api.LockName;
+import io.locker.protocol.DecodedRecord;
+import io.locker.spi.StoreBackend;
+import io.locker.spi.TimeSource;
+import io.locker.statemachine.UnreadableDocumentException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Clears away what the dead left behind at locks that nobody asks for any more.
+ *
+ * <p>Looks at one page of names at a time: again at once while there is something to clear, and after a minute
+ * otherwise, going on where it stopped. Every client does this, so the more there are the sooner a lock is looked at. A
+ * lock that somebody inspects is looked at sooner: else who looks again and again would see the dead for long.
+ *
+ * <p>Clients share the work: each reads a page in random order, and stops once it has met a few sessions that all live,
+ * for these read it too. So a client's cost does not grow with the number of clients.
+ */
+final class DeadSessionCleanup {
+    private static final int PAGE = 100;
+    private static final int SAMPLED_SESSIONS = 8;
+    private static final long FIRST = 5_000_000_000L;
+    private static final long PAUSE = 60_000_000_000L;
+    private static final long NO_PAUSE = 100_000_000L;
+    private static final long BETWEEN_INSPECTED = 1_000_000_000L;
+
+    private final StoreAdapter adapter;
+    private final ClientContext client;
+    private final StoreBackend store;
+    private final AtomicLong inspectedNext;
+    private final AtomicReference<TimeSource.@Nullable Timer> next = new AtomicReference<>();
+    private String after = "";
+
+    DeadSessionCleanup(StoreAdapter adapter, StoreBackend store) {
+        this.adapter = adapter;
+        client = adapter.client();
+        this.store = store;
+        inspectedNext = new AtomicLong(client.time().nanos());
+    }
+
+    /** Finds out in the background whether those are dead that were seen at a lock; once a second at most. */
+    void inspected(LockName name) {
+        long now = client.time().nanos();
+        long next = inspectedNext.get();
+        if (now - next >= 0 && inspectedNext.compareAndSet(next, now + BETWEEN_INSPECTED)) {
+            client.threads().request(() -> clearInspected(name));
+        }
+    }
+
+    private void clearInspected(LockName name) {
+        try {
+            clearSample(List.of(name).iterator());
+        } catch (LockException | UnreadableDocumentException e) {
+            // Who may not write can look all the same, and what is wrong with the store is told to who asks for more.
+            Objects.requireNonNull(e);
+        }
+    }
+
+    void begin() {
+        again(FIRST);
+    }
+
+    private void again(long pause) {
+        long varied = pause + ThreadLocalRandom.current().nextLong(1 + pause / 5);
+        next.set(client.time()
+                .at(client.time().nanos() + varied, () -> client.threads().request(this::sweepPage)));
+        if (client.isClosed()) {
+            close();
+        }
+    }
+
+    /** Looks at nothing more. */
+    void close() {
+        TimeSource.Timer timer = next.getAndSet(null);
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+
+    private void sweepPage() {
+        if (client.isClosed()) {
+            return;
+        }
+        boolean found = false;
+        try {
+            List<LockName> page = store.names("", after, PAGE);
+            after = page.size() < PAGE ? "" : page.get(page.size() - 1).value();
+            found = clear(page);
+        } catch (LockException | UnreadableDocumentException e) {
+            after = "";
+        }
+        again(found ? NO_PAUSE : PAUSE);
+    }
+
+    /** Says whether there was something to clear. */
+    boolean clear(List<LockName> page) {
+        List<LockName> shuffled = new ArrayList<>(page);
+        Collections.shuffle(shuffled, ThreadLocalRandom.current());
+        Iterator<LockName> names = shuffled.iterator();
+        boolean found = clearSample(names);
+        while (found && names.hasNext()) {
+            clearSample(names);
+        }
+        return found;
+    }
+
+    /** Reads locks until it has met enough sessions, and says whether there was something to clear. */
+    private boolean clearSample(Iterator<LockName> names) {
+        Map<LockName, DecodedRecord> records = new LinkedHashMap<>();
+        Set<String> suspects = new TreeSet<>();
+        while (names.hasNext() && suspects.size() < SAMPLED_SESSIONS) {
+            LockName name = names.next();
+            DecodedRecord decoded = adapter.look(name);
+            records.put(name, decoded);
+            suspects.addAll(decoded.coming().sessions());
+        }
+        Set<String> dead = suspects.isEmpty() ? Set.of() : store.sessions().bury(suspects);
+        List<LockName> untidy = new ArrayList<>();
+        records.forEach((name, decoded) -> {
+            boolean leftBehind = decoded.coming().isIdle() && !decoded.record().isEmpty();
+            if (leftBehind || decoded.coming().sessions().stream().anyMatch(dead::contains)) {
+                untidy.add(name);
+            }
+        });
+        untidy.forEach(adapter::tidy);
+        return !untidy.isEmpty();
+    }
+}

@@ -1,0 +1,236 @@
+package io.locker.driver;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
+import io.locker.api.LockInfo;
+import io.locker.api.LockName;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.protocol.BackendRequest;
+import io.locker.protocol.BackendResponse;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
+import io.locker.replica.ParticipantSettings;
+import io.locker.spi.LogBackend;
+import io.locker.statemachine.Claim;
+import io.locker.statemachine.LockState;
+import io.locker.statemachine.LockView;
+import io.locker.tableclient.LogParticipant;
+import io.locker.tableclient.LogParticipant.Answer;
+import io.locker.tableclient.LogParticipant.Progress;
+import io.locker.tableclient.ServiceMessageFactory;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A log as a backend: runs one {@link LogParticipant} on real threads.
+ *
+ * <p>Whoever wants something appends it on its own thread, together with what others want; the thread of the log's
+ * delivery applies entries and remembers what they mean. Joining the log and saving snapshots is done on threads of the
+ * client.
+ */
+final class LogAdapter extends StateMachineAdapter {
+    private final LogBackend log;
+    private final LogFollower feed;
+    private final LogParticipant participant;
+    private final Map<Long, CompletableFuture<BackendResponse>> questions = new HashMap<>();
+
+    LogAdapter(ClientContext client, LogBackend log, ParticipantSettings settings) {
+        super(client);
+        this.log = log;
+        participant = new LogParticipant(settings, now());
+        feed = new LogFollower(this, log);
+    }
+
+    /** Does something with the participant under the guard, and hands on what came of it. */
+    <T extends @Nullable Object> T with(Function<LogParticipant, T> act) {
+        return guarded(() -> act.apply(participant));
+    }
+
+    @Override
+    void take(LockName name, LockOperation operation) {
+        participant.want(name, operation, now());
+    }
+
+    @Override
+    void end(String session, Function<LockName, LockException> why) {
+        participant.sessionEnded(session, why);
+    }
+
+    @Override
+    List<ClaimUpdate> updates() {
+        return participant.updates();
+    }
+
+    @Override
+    void handOnAnswers() {
+        for (Answer answer : participant.answers()) {
+            CompletableFuture<BackendResponse> question = questions.remove(answer.ticket());
+            if (question != null) {
+                question.complete(answer.seen());
+            }
+        }
+    }
+
+    @Override
+    long due() {
+        return participant.due(now());
+    }
+
+    @Override
+    public void driveLater() {
+        client().threads().request(() -> {
+            feed.pump(true);
+            drive(() -> false);
+        });
+    }
+
+    @Override
+    public void drive(BooleanSupplier satisfied) {
+        feed.pump(false);
+        while (!satisfied.getAsBoolean()) {
+            String entry = with(one -> isClosed() ? null : one.nextAppend(now()));
+            if (entry == null) {
+                break;
+            }
+            append(entry);
+        }
+        rest();
+    }
+
+    private void append(String entry) {
+        try {
+            long index = log.append(entry);
+            with(one -> {
+                one.appended(index, now());
+                return index;
+            });
+        } catch (LockException e) {
+            appendFailed(e);
+        } catch (RuntimeException e) {
+            appendFailed(new OutcomeUnknownException("The backend failed in a way that it should not.", e));
+        }
+    }
+
+    private void appendFailed(LockException why) {
+        with(one -> {
+            one.appendFailed(why, now());
+            return why;
+        });
+    }
+
+    @Override
+    public void join() {
+        if (with(LogParticipant::progress).phase() != LogParticipant.Phase.SERVING) {
+            catchUp();
+        }
+    }
+
+    @Override
+    public BackendResponse send(BackendRequest request, SessionDriver session) {
+        BackendResponse response = question(one -> one.ask(request));
+        return response != null ? response : new BackendResponse.Failed(tooLate());
+    }
+
+    /** Asks something, and waits for the answer for the request timeout at most; null if none came. */
+    private @Nullable BackendResponse question(ToLongFunction<LogParticipant> asks) {
+        CompletableFuture<BackendResponse> answer = new CompletableFuture<>();
+        long ticket = with(one -> {
+            long drawn = asks.applyAsLong(one);
+            questions.put(drawn, answer);
+            return drawn;
+        });
+        drive(answer::isDone);
+        if (time().await(now() + client().requestTimeout().toNanos(), answer)) {
+            return answer.join();
+        }
+        boolean unsent = with(one -> {
+            questions.remove(ticket);
+            return !one.abandon(ticket);
+        });
+        return unsent ? new BackendResponse.Failed(notReady()) : null;
+    }
+
+    private BackendUnavailableException notReady() {
+        Progress progress = with(LogParticipant::progress);
+        return new BackendUnavailableException(
+                "The log is not followed up to its end yet. phase=" + progress.phase() + " applied="
+                        + progress.applied() + " target=" + progress.target(),
+                null);
+    }
+
+    private static OutcomeUnknownException tooLate() {
+        return new OutcomeUnknownException("The log did not deliver the entry in time.", null);
+    }
+
+    @Override
+    public void sessionOpened() {
+        // Whoever follows the log watches over all sessions.
+    }
+
+    private static LockInfo info(LogParticipant participant, LockName name) {
+        LockView lock = participant.table().lock(name).<LockView>map(one -> one).orElseGet(() -> new LockState(name));
+        return LockInfoFactory.of(lock, lock, participant.table().time());
+    }
+
+    @Override
+    public LockInfo others(ClaimUpdateTracker handle) {
+        return with(one -> LockInfoFactory.without(
+                handle.id(),
+                one.table()
+                        .lock(handle.name())
+                        .<LockView>map(lock -> lock)
+                        .orElseGet(() -> new LockState(handle.name())),
+                one.table().time()));
+    }
+
+    @Override
+    public List<Claim> waitingWork(ClaimUpdateTracker holder) {
+        return with(one -> one.waitingWork(holder.name()));
+    }
+
+    @Override
+    public int position(ClaimUpdateTracker handle) {
+        return with(one -> one.position(handle.id()));
+    }
+
+    /** Waits until this participant knows all that was in the log when it asked. */
+    private void catchUp() {
+        BackendResponse response = question(LogParticipant::read);
+        if (response == null) {
+            throw with(LogParticipant::progress).phase() == LogParticipant.Phase.SERVING
+                    ? new BackendUnavailableException("The log did not deliver the entry in time.", null)
+                    : notReady();
+        }
+        if (response instanceof BackendResponse.Failed failed) {
+            throw failed.why() instanceof BackendUnavailableException unavailable
+                    ? unavailable
+                    : new BackendUnavailableException("The log could not be read up to its end.", failed.why());
+        }
+    }
+
+    @Override
+    public LockInfo inspect(LockName name) {
+        catchUp();
+        return with(one -> info(one, name));
+    }
+
+    @Override
+    public List<LockName> names(String prefix, String after, int limit) {
+        catchUp();
+        return with(one -> new ServiceMessageFactory(one.table())
+                .listed(0, prefix, after, limit)
+                .names());
+    }
+
+    @Override
+    public void close() {
+        stop();
+        feed.close();
+    }
+}

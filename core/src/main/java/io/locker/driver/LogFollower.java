@@ -1,0 +1,148 @@
+package io.locker.driver;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
+import io.locker.spi.LogBackend;
+import io.locker.spi.LogBackend.Entry;
+import io.locker.spi.LogBackend.Follower;
+import io.locker.spi.LogBackend.Snapshot;
+import io.locker.spi.LogBackend.Subscription;
+import io.locker.tableclient.CatchUpReporter;
+import io.locker.tableclient.LogParticipant;
+import io.locker.tableclient.LogParticipant.Phase;
+import io.locker.tableclient.LogParticipant.Progress;
+import io.locker.tableclient.ReplicaIoRequest;
+import io.locker.tableclient.ReplicaIoRequest.Follow;
+import io.locker.tableclient.ReplicaIoRequest.SaveSnapshot;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/** Brings the entries of a log to a {@link LogAdapter}: joins, follows, follows anew, and saves snapshots. */
+final class LogFollower {
+    /** Programs set levels for this name. */
+    private static final System.Logger LOG = System.getLogger("io.locker.client.LogFollower");
+
+    private final LogAdapter adapter;
+    private final LogBackend log;
+    private final CatchUpReporter catchUp = new CatchUpReporter();
+    private final ReentrantLock guard = new ReentrantLock();
+    private @Nullable Subscription subscription;
+    private boolean closed;
+    private boolean stopTold;
+
+    LogFollower(LogAdapter adapter, LogBackend log) {
+        this.adapter = adapter;
+        this.log = log;
+    }
+
+    /** Does what is to be done at the log beside appending, on this thread; saves snapshots only if told to. */
+    void pump(boolean saves) {
+        ReplicaIoRequest task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
+        while (task != null) {
+            run(task);
+            task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
+        }
+    }
+
+    private void run(ReplicaIoRequest task) {
+        try {
+            if (task instanceof Follow follow) {
+                follow(follow.from());
+            } else if (task instanceof SaveSnapshot save) {
+                log.save(save.snapshot());
+                tell(LogParticipant::saved);
+            } else {
+                endDelivery();
+                Optional<Snapshot> newest = log.newest();
+                long madeAt = log.madeAt();
+                tell(participant -> participant.loaded(newest, madeAt, adapter.now()));
+            }
+        } catch (LockException e) {
+            tell(participant -> participant.taskFailed(e, adapter.now()));
+        } catch (RuntimeException e) {
+            BackendUnavailableException why =
+                    new BackendUnavailableException("The backend failed in a way that it should not.", e);
+            tell(participant -> participant.taskFailed(why, adapter.now()));
+        }
+    }
+
+    /** Something that is done with the participant and gives nothing. */
+    private interface ParticipantAction {
+        void on(LogParticipant participant);
+    }
+
+    private void tell(ParticipantAction act) {
+        adapter.with(participant -> {
+            act.on(participant);
+            return participant;
+        });
+    }
+
+    private void follow(long from) {
+        Subscription begun = log.follow(from, new EntryListener());
+        guard.lock();
+        try {
+            subscription = begun;
+            if (closed) {
+                begun.close();
+            }
+        } finally {
+            guard.unlock();
+        }
+        tell(LogParticipant::followed);
+    }
+
+    private void endDelivery() {
+        Subscription over;
+        guard.lock();
+        try {
+            over = subscription;
+            subscription = null;
+        } finally {
+            guard.unlock();
+        }
+        if (over != null) {
+            over.close();
+        }
+    }
+
+    /** Hears what the log delivers, on the log's thread. */
+    private final class EntryListener implements Follower {
+        @Override
+        public void entry(Entry entry) {
+            tell(participant -> participant.onEntry(entry, adapter.now()));
+            adapter.rest();
+            report(adapter.with(LogParticipant::progress));
+        }
+
+        @Override
+        public void ended(BackendUnavailableException why) {
+            tell(participant -> participant.unfollowed(adapter.now()));
+            adapter.rest();
+        }
+    }
+
+    /** Says from time to time how far it has caught up, and once that it takes no part any more. */
+    private void report(Progress progress) {
+        String report = catchUp.report(progress, adapter.now());
+        if (report != null) {
+            LOG.log(Level.INFO, report);
+        }
+        if (progress.phase() == Phase.STOPPED && !stopTold) {
+            stopTold = true;
+            LOG.log(Level.ERROR, adapter.with(LogParticipant::stopped));
+        }
+    }
+
+    void close() {
+        guard.lock();
+        try {
+            closed = true;
+        } finally {
+            guard.unlock();
+        }
+        endDelivery();
+    }
+}

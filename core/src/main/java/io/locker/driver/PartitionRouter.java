@@ -1,0 +1,73 @@
+package io.locker.driver;
+
+import io.locker.api.LockInfo;
+import io.locker.api.LockName;
+import io.locker.replica.ParticipantSettings;
+import io.locker.service.ServiceConnector;
+import io.locker.spi.Backend;
+import io.locker.spi.PartitionedLog;
+import io.locker.spi.StoreBackend;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+/** Finds the adapter for a lock name. A log has one for each partition; a store or a service has only one. */
+public final class PartitionRouter {
+    private final Backend backend;
+    private final List<? extends BackendAdapter> adapters;
+
+    /** The router of a store. No I/O. */
+    public PartitionRouter(ClientContext client, StoreBackend store) {
+        backend = store;
+        adapters = List.of(new StoreAdapter(client, store));
+    }
+
+    /** The router of a log. No I/O. */
+    public PartitionRouter(ClientContext client, PartitionedLog log) {
+        backend = log;
+        adapters = log.partitions().stream()
+                .map(partition -> new LogAdapter(client, partition, ParticipantSettings.of(SessionPool.newId())))
+                .toList();
+    }
+
+    /** The router of a service. No I/O. */
+    public PartitionRouter(ClientContext client, ServiceConnector service) {
+        backend = service;
+        adapters = List.of(new ServiceAdapter(client, service, ParticipantSettings.of(SessionPool.newId())));
+    }
+
+    public BackendAdapter of(LockName name) {
+        return adapters.get(adapters.size() == 1 ? 0 : PartitionedLog.partitionOf(name, adapters.size()));
+    }
+
+    /** Whether one claim can take all these locks at once. That needs one lock table that has them all. */
+    public boolean grantsAtomically(List<LockName> names) {
+        List<BackendAdapter> used = names.stream().map(this::of).distinct().toList();
+        return used.size() == 1 && used.get(0) instanceof StateMachineAdapter;
+    }
+
+    /** Several locks as they are now: in few requests on a store, and elsewhere one after the other. */
+    public List<LockInfo> inspectAll(List<LockName> names, Function<LockName, LockInfo> inspectOne) {
+        return adapters.get(0) instanceof StoreAdapter store
+                ? store.inspectAll(names)
+                : names.stream().map(inspectOne).toList();
+    }
+
+    /** A page of the names in use. */
+    public List<LockName> names(String prefix, String after, int limit) {
+        if (adapters.size() == 1) {
+            return adapters.get(0).names(prefix, after, limit);
+        }
+        return adapters.stream()
+                .flatMap(adapter -> adapter.names(prefix, after, limit).stream())
+                .sorted(Comparator.comparing(LockName::value))
+                .limit(limit)
+                .toList();
+    }
+
+    /** Ends all that goes on, and closes the backend. */
+    public void close() {
+        adapters.forEach(BackendAdapter::close);
+        backend.close();
+    }
+}

@@ -1,0 +1,423 @@
+package io.locker.driver;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
+import io.locker.api.LockInfo;
+import io.locker.api.LockName;
+import io.locker.api.NotPermittedException;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.protocol.BackendRequest;
+import io.locker.protocol.BackendResponse;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
+import io.locker.replica.ParticipantSettings;
+import io.locker.service.ServiceCall;
+import io.locker.service.ServiceConnector;
+import io.locker.service.ServiceMessage;
+import io.locker.service.ServiceMessage.Failed;
+import io.locker.service.ServiceMessage.LockInspected;
+import io.locker.service.ServiceMessage.NamesListed;
+import io.locker.service.ServiceMessage.Response;
+import io.locker.statemachine.Claim;
+import io.locker.statemachine.LockView;
+import io.locker.tableclient.ServiceClient;
+import io.locker.tableclient.ServiceClient.AnsweredQuestion;
+import io.locker.tableclient.ServiceMessageFactory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A lock service as a backend: runs one {@link ServiceClient} on real threads.
+ *
+ * <p>Whoever wants something sends it on its own thread, together with what others want; the thread of the connection
+ * remembers what it hears. Lines are opened by those who ask something and wait for the answer, or on threads of the
+ * client.
+ */
+final class ServiceAdapter extends StateMachineAdapter {
+    /** How long an explanation of a failure is waited for: it is worth less than the failure itself. */
+    private static final Duration EXPLANATION = Duration.ofSeconds(1);
+
+    /** One thread sends so many times what others want, before it goes its own way. */
+    private static final int MOST_ROUNDS = 8;
+
+    private final ServiceConnector service;
+    private final ServiceClient serviceClient;
+    private final Map<Long, CompletableFuture<Response>> questions = new HashMap<>();
+    private final Map<String, SessionDriver> sessions = new HashMap<>();
+    private @Nullable ConnectionListener present;
+    private boolean sending;
+    /** How often somebody wanted that something is sent since it was seen last. */
+    private final AtomicInteger looks = new AtomicInteger();
+    /** An explanation did not come in time, and nothing was heard since. */
+    private boolean mute;
+
+    ServiceAdapter(ClientContext client, ServiceConnector service, ParticipantSettings settings) {
+        super(client);
+        this.service = service;
+        serviceClient = new ServiceClient(settings, client.requestTimeout().toNanos(), now());
+    }
+
+    @Override
+    void take(LockName name, LockOperation operation) {
+        serviceClient.want(name, operation, now());
+    }
+
+    @Override
+    void end(String session, Function<LockName, LockException> why) {
+        sessions.remove(session);
+        serviceClient.sessionEnded(session, why);
+    }
+
+    @Override
+    List<ClaimUpdate> updates() {
+        return serviceClient.updates();
+    }
+
+    @Override
+    void handOnAnswers() {
+        for (AnsweredQuestion told : serviceClient.answers()) {
+            CompletableFuture<Response> question = questions.remove(told.ticket());
+            if (question != null) {
+                question.complete(told.word());
+            }
+        }
+    }
+
+    @Override
+    long due() {
+        long now = now();
+        return sending ? now + Long.MAX_VALUE / 4 : serviceClient.due(now);
+    }
+
+    @Override
+    public void driveLater() {
+        client().threads().request(() -> {
+            hangUp();
+            connect();
+            send();
+        });
+    }
+
+    /** Sends, and leaves it to other threads to open a connection if there is none. */
+    @Override
+    public void drive(BooleanSupplier satisfied) {
+        send();
+    }
+
+    /** What is sent at one time, and where. */
+    private record Batch(ServiceConnector.ServiceConnection connection, List<ServiceCall> calls) {}
+
+    /** Sends what there is to send. If another thread does that already, it looks once more before it goes. */
+    private void send() {
+        if (looks.getAndIncrement() > 0) {
+            return;
+        }
+        boolean over = false;
+        try {
+            int rounds = 0;
+            for (int response = 1; response > 0 && rounds < MOST_ROUNDS; ) {
+                rounds = sendFrom(rounds);
+                if (rounds < MOST_ROUNDS) {
+                    response = looks.addAndGet(-response);
+                    over = response == 0;
+                }
+            }
+        } finally {
+            if (!over) {
+                looks.set(0);
+                driveLater();
+            }
+        }
+        rest();
+    }
+
+    /** Sends until nothing is left, or it was done so often; returns how often. */
+    private int sendFrom(int begun) {
+        int rounds = begun;
+        Batch batch = guarded(() -> sending ? null : nextBatch());
+        while (batch != null) {
+            rounds++;
+            boolean goesOn = false;
+            try {
+                batch.connection().send(batch.calls());
+                goesOn = rounds < MOST_ROUNDS;
+            } finally {
+                boolean more = goesOn;
+                batch = guarded(() -> {
+                    sending = false;
+                    return more ? nextBatch() : null;
+                });
+            }
+        }
+        return rounds;
+    }
+
+    private @Nullable Batch nextBatch() {
+        ConnectionListener listener = present;
+        ServiceConnector.ServiceConnection connection = listener == null ? null : listener.connection;
+        List<ServiceCall> calls = connection == null ? List.of() : serviceClient.calls(now());
+        if (connection == null || calls.isEmpty()) {
+            return null;
+        }
+        sending = true;
+        return new Batch(connection, calls);
+    }
+
+    /** Opens a connection on this thread if one is needed. */
+    private void connect() {
+        ConnectionListener listener =
+                guarded(() -> isClosed() || !serviceClient.connects(now()) ? null : new ConnectionListener());
+        if (listener == null) {
+            return;
+        }
+        ServiceConnector.ServiceConnection connection;
+        try {
+            connection = service.connect(listener);
+        } catch (LockException e) {
+            ended(e);
+            return;
+        } catch (RuntimeException e) {
+            ended(new BackendUnavailableException("The backend failed in a way that it should not.", e));
+            return;
+        }
+        if (!guarded(() -> begins(listener, connection))) {
+            connection.close();
+        }
+        rest();
+    }
+
+    private void ended(LockException why) {
+        guarded(() -> {
+            serviceClient.ended(why, now());
+        });
+        rest();
+    }
+
+    private boolean begins(ConnectionListener listener, ServiceConnector.ServiceConnection connection) {
+        LockException over = listener.over;
+        if (isClosed() || over != null) {
+            serviceClient.ended(
+                    over != null ? over : new BackendUnavailableException("The client is closed.", null), now());
+            return false;
+        }
+        listener.connection = connection;
+        present = listener;
+        serviceClient.connected(now());
+        return true;
+    }
+
+    /** Closes a connection on which answers are missing. */
+    private void hangUp() {
+        ConnectionListener silent = guarded(() -> {
+            ConnectionListener listener = present;
+            if (listener == null || !serviceClient.isSilent(now())) {
+                return null;
+            }
+            present = null;
+            serviceClient.ended(new OutcomeUnknownException("The service did not answer in time.", null), now());
+            return listener;
+        });
+        if (silent != null) {
+            silent.close();
+        }
+    }
+
+    /** Hears what is said on one connection. */
+    private final class ConnectionListener implements ServiceConnector.ServiceListener {
+        private ServiceConnector.@Nullable ServiceConnection connection;
+        private @Nullable LockException over;
+
+        @Override
+        public void heard(List<ServiceMessage> words) {
+            List<SessionDriver> ended = new ArrayList<>();
+            boolean more = guarded(() -> {
+                if (present != this) {
+                    return false;
+                }
+                long now = now();
+                mute = false;
+                serviceClient.onMessages(words, now);
+                for (String session : serviceClient.endedSessions()) {
+                    SessionDriver driver = sessions.remove(session);
+                    if (driver != null) {
+                        ended.add(driver);
+                    }
+                }
+                return serviceClient.due(now) - now <= 0;
+            });
+            ended.forEach(SessionDriver::toldOver);
+            if (more) {
+                send();
+            }
+        }
+
+        @Override
+        public void ended(BackendUnavailableException why) {
+            guarded(() -> {
+                over = why;
+                if (present == this) {
+                    present = null;
+                    serviceClient.ended(why, now());
+                }
+            });
+            rest();
+        }
+
+        void close() {
+            ServiceConnector.ServiceConnection open = connection;
+            if (open != null) {
+                open.close();
+            }
+        }
+    }
+
+    @Override
+    public void join() {
+        boolean connected = guarded(() -> {
+            if (!serviceClient.isConnected()) {
+                serviceClient.join();
+            }
+            return serviceClient.isConnected();
+        });
+        if (!connected) {
+            connect();
+        }
+    }
+
+    @Override
+    public BackendResponse send(BackendRequest request, SessionDriver session) {
+        if (request instanceof BackendRequest.OpenSession) {
+            guarded(() -> sessions.put(session.id(), session));
+        }
+        BackendResponse response =
+                ServiceMessageFactory.seen(request, question(one -> one.ask(request), client().requestTimeout()));
+        if (request instanceof BackendRequest.OpenSession
+                && response instanceof BackendResponse.Failed failed
+                && failed.why().effect() == LockException.Effect.NOTHING_CHANGED) {
+            guarded(() -> sessions.remove(session.id(), session)); // it never lived, so nobody will say that it ended
+        }
+        return response;
+    }
+
+    /** Asks something, and waits for the answer. */
+    private Response question(ToLongFunction<ServiceClient> asks, Duration atMost) {
+        CompletableFuture<Response> answer = new CompletableFuture<>();
+        long giveUpAt = now() + atMost.toNanos();
+        long ticket = guarded(() -> {
+            long drawn = asks.applyAsLong(serviceClient);
+            questions.put(drawn, answer);
+            return drawn;
+        });
+        connect();
+        send();
+        boolean hopeless = client().isClosed() && guarded(() -> !serviceClient.isConnected());
+        if (time().await(hopeless ? now() : giveUpAt, answer)) {
+            return answer.join();
+        }
+        boolean maybeDone = guarded(() -> {
+            questions.remove(ticket);
+            return serviceClient.abandon(ticket);
+        });
+        return new Failed(
+                0,
+                maybeDone
+                        ? new OutcomeUnknownException("The service did not answer in time.", null)
+                        : new BackendUnavailableException("The service could not be asked in time.", null));
+    }
+
+    @Override
+    public void sessionOpened() {
+        // The service watches over all sessions.
+    }
+
+    /** Asks how a lock is, if that can be known soon: nothing depends on it. */
+    private @Nullable LockInspected explanation(LockName name) {
+        if (!guarded(() -> serviceClient.isConnected() && !mute)) {
+            return null;
+        }
+        Duration limit = client().requestTimeout();
+        Response answer = question(one -> one.look(name), limit.compareTo(EXPLANATION) < 0 ? limit : EXPLANATION);
+        if (answer instanceof LockInspected looked) {
+            return looked;
+        }
+        guarded(() -> mute = true);
+        return null;
+    }
+
+    private static LockInfo info(LockName name, LockInspected looked) {
+        LockView lock = ServiceMessageFactory.lock(name, looked);
+        return LockInfoFactory.of(lock, lock, looked.now());
+    }
+
+    @Override
+    public LockInfo others(ClaimUpdateTracker handle) {
+        LockInspected looked = explanation(handle.name());
+        return looked == null
+                ? LockInfoFactory.unknown(handle.name())
+                : LockInfoFactory.without(handle.id(), ServiceMessageFactory.lock(handle.name(), looked), looked.now());
+    }
+
+    @Override
+    public List<Claim> waitingWork(ClaimUpdateTracker holder) {
+        LockInspected looked = look(holder.name());
+        return guarded(() -> serviceClient.waitingWork(holder.name(), looked));
+    }
+
+    @Override
+    public int position(ClaimUpdateTracker handle) {
+        LockInspected looked = handle.isAnswered() ? null : explanation(handle.name());
+        return guarded(() -> serviceClient.position(handle.id(), looked));
+    }
+
+    @Override
+    public LockInfo inspect(LockName name) {
+        return info(name, look(name));
+    }
+
+    private LockInspected look(LockName name) {
+        Response answer = question(one -> one.look(name), client().requestTimeout());
+        if (answer instanceof LockInspected looked) {
+            return looked;
+        }
+        throw noAnswer(answer);
+    }
+
+    private static LockException noAnswer(Response answer) {
+        LockException why = answer instanceof Failed failed ? failed.why() : null;
+        if (why instanceof BackendUnavailableException || why instanceof NotPermittedException) {
+            return why;
+        }
+        return new BackendUnavailableException("The service did not answer.", why);
+    }
+
+    @Override
+    public List<LockName> names(String prefix, String after, int limit) {
+        Response answer = question(one -> one.list(prefix, after, limit), client().requestTimeout());
+        if (answer instanceof NamesListed listed) {
+            return listed.names();
+        }
+        throw noAnswer(answer);
+    }
+
+    @Override
+    public void close() {
+        stop();
+        ConnectionListener last = guarded(() -> {
+            ConnectionListener listener = present;
+            present = null;
+            return listener;
+        });
+        if (last != null) {
+            last.close();
+        }
+    }
+}

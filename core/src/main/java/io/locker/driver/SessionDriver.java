@@ -1,0 +1,285 @@
+package io.locker.driver;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
+import io.locker.api.Loss;
+import io.locker.protocol.BackendRequest;
+import io.locker.protocol.BackendResponse;
+import io.locker.protocol.SessionLifecycle;
+import io.locker.spi.StoreSessions.NewSession;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one {@link SessionLifecycle} on real threads, and tells its holds when it is lost. */
+public final class SessionDriver {
+    private final ClientContext client;
+    private final BackendAdapter adapter;
+    private final TimeSource time;
+    private final NewSession session;
+    private final ReentrantLock guard = new ReentrantLock();
+    private final ReentrantLock opening = new ReentrantLock();
+    private final SessionLifecycle keeper;
+    private final Set<HoldListener> holds = ConcurrentHashMap.newKeySet();
+    private final AtomicLong claims = new AtomicLong();
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private boolean busy;
+    private boolean lossTold;
+    private TimeSource.@Nullable Timer timer;
+    private @Nullable LockException lastFailure;
+    private volatile long deadline;
+
+    SessionDriver(ClientContext client, BackendAdapter place, NewSession session) {
+        this.client = client;
+        this.adapter = place;
+        this.time = client.time();
+        this.session = session;
+        keeper = new SessionLifecycle(session, time.nanos());
+        deadline = keeper.deadline();
+    }
+
+    public String id() {
+        return session.id();
+    }
+
+    public Duration lease() {
+        return session.timeToLive();
+    }
+
+    /** Where its claims are made. */
+    public BackendAdapter adapter() {
+        return adapter;
+    }
+
+    public long nextClaim() {
+        return claims.incrementAndGet();
+    }
+
+    /** Until when the holds of this session are good; read without waiting for anybody. */
+    public long deadline() {
+        return deadline;
+    }
+
+    public boolean isOver() {
+        guard.lock();
+        try {
+            return keeper.phase() == SessionLifecycle.Phase.LOST || keeper.phase() == SessionLifecycle.Phase.CLOSED;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** Sees to it that the store has recorded the session, on the caller's thread. */
+    void open() {
+        if (phase() != SessionLifecycle.Phase.NEW) {
+            return;
+        }
+        opening.lock();
+        try {
+            if (phase() == SessionLifecycle.Phase.NEW) {
+                adapter.join();
+                drive();
+            }
+        } catch (LockException e) {
+            guarded(() -> lastFailure = e);
+            throw e;
+        } finally {
+            guarded(this::endUnlessOpened);
+            opening.unlock();
+        }
+        if (phase() != SessionLifecycle.Phase.ALIVE) {
+            LockException why = lastFailure;
+            throw new BackendUnavailableException(
+                    "No session could be opened. holder=" + session.holder() + " detail="
+                            + (why == null ? "none" : why.getMessage()),
+                    why);
+        }
+    }
+
+    /** Who waited for the opening must not open it after all: its client does not know it any more. */
+    private void endUnlessOpened() {
+        if (keeper.phase() == SessionLifecycle.Phase.NEW) {
+            keeper.close(time.nanos());
+            rest();
+        }
+    }
+
+    private void guarded(Runnable act) {
+        guard.lock();
+        try {
+            act.run();
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    private SessionLifecycle.Phase phase() {
+        guard.lock();
+        try {
+            return keeper.phase();
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    public void add(HoldListener hold) {
+        holds.add(hold);
+    }
+
+    public void remove(HoldListener hold) {
+        holds.remove(hold);
+    }
+
+    public Set<HoldListener> holds() {
+        return holds;
+    }
+
+    /** Why the session is over if its deadline has passed, whether or not anybody has noticed yet; else null. */
+    public Loss.@Nullable Reason overdue() {
+        guard.lock();
+        try {
+            keeper.checkDeadline(time.nanos());
+            return keeper.phase() == SessionLifecycle.Phase.LOST ? keeper.lostBy() : null;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /** The backend says that the session is over. */
+    void toldOver() {
+        guard.lock();
+        try {
+            keeper.toldOver(time.nanos());
+            rest();
+        } finally {
+            guard.unlock();
+        }
+        tellLoss();
+    }
+
+    /** Notices now what a timer would notice a little later: that the deadline has passed. */
+    public void notice() {
+        client.threads().heartbeat(this::drive);
+    }
+
+    /** Sends what is due; while another thread waits for an answer there is nothing to send. */
+    private void drive() {
+        BackendRequest request = take();
+        while (request != null) {
+            tellLoss(); // closing a lost session may hang, and its holders must not wait for that
+            BackendResponse response = adapter.send(request, this);
+            put(response);
+            request = response instanceof BackendResponse.Failed ? null : take();
+        }
+        tellLoss();
+    }
+
+    private @Nullable BackendRequest take() {
+        guard.lock();
+        try {
+            BackendRequest request = keeper.next(time.nanos());
+            busy = busy || request != null;
+            rest();
+            return request;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    private void put(BackendResponse response) {
+        guard.lock();
+        try {
+            busy = false;
+            if (response instanceof BackendResponse.Failed failed) {
+                lastFailure = failed.why();
+            }
+            keeper.answer(response, time.nanos());
+            rest();
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    private void rest() {
+        deadline = keeper.deadline();
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+        if (keeper.isEnded()) {
+            ended.complete(true);
+        } else if (keeper.phase() != SessionLifecycle.Phase.NEW) {
+            timer = time.at(keeper.due(time.nanos()), this::timeHasCome);
+        }
+    }
+
+    /**
+     * On the timer's thread: while a request hangs, only the passing of the deadline is noticed, and that must not wait
+     * for it.
+     */
+    private void timeHasCome() {
+        boolean hangs;
+        guard.lock();
+        try {
+            hangs = busy;
+            if (hangs) {
+                BackendRequest unused = take(); // none while one is under way, and the guard keeps it so
+            }
+        } finally {
+            guard.unlock();
+        }
+        if (hangs) {
+            tellLoss();
+        } else {
+            notice();
+        }
+    }
+
+    private void tellLoss() {
+        guard.lock();
+        try {
+            if (lossTold || keeper.phase() != SessionLifecycle.Phase.LOST) {
+                return;
+            }
+            lossTold = true;
+        } finally {
+            guard.unlock();
+        }
+        String detail = lastFailure == null ? "" : String.valueOf(lastFailure.getMessage());
+        for (HoldListener hold : holds) {
+            hold.lose(keeper.lostBy(), detail);
+        }
+        LockException failure = lastFailure;
+        adapter.sessionEnded(
+                this,
+                name -> new BackendUnavailableException(
+                        "The session ended while the claim waited, so its place in the queue is gone; acquire again to"
+                                + " stand at the end. name=" + name.value() + " session=" + id() + " reason="
+                                + keeper.lostBy() + (detail.isEmpty() ? "" : " detail=" + detail),
+                        failure));
+    }
+
+    /**
+     * Ends the session, and waits until the store knows: a heartbeat may be under way, and whoever waits for its answer
+     * ends the session then. What cannot be told to the store in time, it finds out when the lease is over.
+     */
+    public void close(long giveUpAt) {
+        guard.lock();
+        try {
+            keeper.close(time.nanos());
+            deadline = keeper.deadline();
+        } finally {
+            guard.unlock();
+        }
+        for (HoldListener hold : holds) {
+            hold.lose(Loss.Reason.CLOSED, "");
+        }
+        drive();
+        boolean unused = time.await(giveUpAt, ended);
+    }
+}

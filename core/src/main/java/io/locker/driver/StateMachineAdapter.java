@@ -1,0 +1,202 @@
+package io.locker.driver;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
+import io.locker.api.LockName;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
+import io.locker.spi.TimeSource;
+import io.locker.statemachine.ClaimId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A backend in which one state machine has all claims of the client, whatever their locks: takes operations to it and
+ * updates from it, and wakes it when something is due.
+ */
+abstract class StateMachineAdapter implements BackendAdapter, ClaimDriver {
+    private final ClientContext client;
+    private final TimeSource time;
+    private final CombiningMutex guard = new CombiningMutex(this::handOn);
+    private final Map<ClaimId, ClaimUpdateTracker> handles = new HashMap<>();
+    private boolean closed;
+    private TimeSource.@Nullable Timer timer;
+    private long timerAt;
+
+    StateMachineAdapter(ClientContext client) {
+        this.client = client;
+        time = client.time();
+    }
+
+    /** Hands an operation to the state machine. */
+    abstract void take(LockName name, LockOperation operation);
+
+    /** Ends all claims of a session in the state machine. */
+    abstract void end(String session, Function<LockName, LockException> why);
+
+    /** Takes the updates from the state machine. */
+    abstract List<ClaimUpdate> updates();
+
+    /** Hands on what the state machine answered to questions. */
+    abstract void handOnAnswers();
+
+    /** When the state machine is to be asked again. */
+    abstract long due();
+
+    final ClientContext client() {
+        return client;
+    }
+
+    final long now() {
+        return time.nanos();
+    }
+
+    final TimeSource time() {
+        return time;
+    }
+
+    /** Only under the guard. */
+    final boolean isClosed() {
+        return closed;
+    }
+
+    /** Does something with the state machine under the guard, and hands on what came of it. */
+    final <T> T guarded(Supplier<T> act) {
+        return guard.with(act);
+    }
+
+    /** Does the same for what gives nothing. */
+    final void guarded(Runnable act) {
+        guard.with(act);
+    }
+
+    private void handOn() {
+        for (ClaimUpdate update : updates()) {
+            ClaimUpdateTracker handle = handles.get(update.id());
+            if (handle != null && handle.take(update)) {
+                handles.remove(update.id());
+            }
+        }
+        handOnAnswers();
+    }
+
+    /** Sets the alarm for what is to be done later. */
+    final void rest() {
+        guarded(() -> {
+            long due = due();
+            if (!closed && (timer == null || due - timerAt < 0)) {
+                if (timer != null) {
+                    timer.cancel();
+                }
+                timerAt = due;
+                timer = time.at(due, this::timeHasCome);
+            }
+        });
+    }
+
+    /** Does not wait for the guard: the timer's thread also serves the heartbeats of all clients. */
+    private void timeHasCome() {
+        guard.post(() -> timer = null);
+        driveLater();
+    }
+
+    /** Nothing is to be done any more. */
+    final void stop() {
+        guarded(() -> {
+            closed = true;
+            if (timer != null) {
+                timer.cancel();
+            }
+        });
+    }
+
+    @Override
+    public final long lookAgain() {
+        return 0; // whoever runs the table watches over all sessions
+    }
+
+    @Override
+    public void sessionEnded(SessionDriver session, Function<LockName, LockException> why) {
+        guarded(() -> {
+            end(session.id(), why);
+        });
+    }
+
+    @Override
+    public final ClaimUpdateTracker want(
+            LockName name,
+            SessionDriver session,
+            LockOperation operation,
+            BiConsumer<ClaimUpdateTracker, ClaimUpdate> turn) {
+        ClaimUpdateTracker handle = new ClaimUpdateTracker(operation.id(), name, this, session, turn);
+        guard.post(() -> {
+            handles.put(operation.id(), handle);
+            tell(handle, operation);
+            if (session.isOver()) {
+                end(
+                        session.id(),
+                        lock -> new BackendUnavailableException(
+                                "The session ended before the claim was sent; acquire again. name=" + lock.value()
+                                        + " session=" + session.id(),
+                                null));
+            } else if (client.isClosed() && !handle.isAnswered()) {
+                tell(handle, new LockOperation.Withdraw(operation.id()));
+            }
+        });
+        return handle;
+    }
+
+    @Override
+    public final void want(LockOperation operation) {
+        guard.post(() -> {
+            ClaimUpdateTracker handle = handles.get(operation.id());
+            if (handle != null) {
+                tell(handle, operation);
+            }
+        });
+    }
+
+    /**
+     * Hands on an operation; if the state machine fails, that is told to those who asked, and not to who has the guard.
+     */
+    private void tell(ClaimUpdateTracker handle, LockOperation operation) {
+        try {
+            take(handle.name(), operation);
+        } catch (RuntimeException e) {
+            LockException why = new BackendUnavailableException("The client failed in a way that it should not.", e);
+            if (handle.take(new ClaimUpdate.Failed(operation.id(), why))) {
+                handles.remove(operation.id());
+            }
+        }
+    }
+
+    @Override
+    public final void withdrawUnlessAnswered(ClaimUpdateTracker handle, boolean timeIsUp) {
+        guarded(() -> {
+            if (!handle.isAnswered()) {
+                take(handle.name(), new LockOperation.Withdraw(handle.id(), timeIsUp));
+            }
+        });
+        driveLater();
+    }
+
+    @Override
+    public final void forget(ClaimUpdateTracker handle) {
+        guarded(() -> handles.remove(handle.id(), handle));
+    }
+
+    @Override
+    public final void awaitDelivery() {
+        guarded(() -> {});
+    }
+
+    @Override
+    public final void leave(SessionDriver session, long giveUpAt) {
+        // The end of the session frees all that it has.
+    }
+}

@@ -1,0 +1,300 @@
+package io.locker.driver;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
+import io.locker.api.LockInfo;
+import io.locker.api.LockName;
+import io.locker.api.NotPermittedException;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.protocol.BackendRequest;
+import io.locker.protocol.BackendResponse;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.DecodedRecord;
+import io.locker.protocol.LockOperation;
+import io.locker.protocol.StoreLockSettings;
+import io.locker.spi.Capability;
+import io.locker.spi.LockRecord;
+import io.locker.spi.StoreBackend;
+import io.locker.spi.StoreSessions.WakeListener;
+import io.locker.spi.UncontendedRelease;
+import io.locker.statemachine.StateMachineLimits;
+import io.locker.statemachine.UnreadableDocumentException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** A store as a backend: one lock client for each lock in use. */
+final class StoreAdapter implements BackendAdapter {
+    /** Room that a claim takes in a document, at least: bounds the waiters of a lock by what the store can keep. */
+    private static final int CLAIM_SIZE = 100;
+
+    /** A closing client takes one more thread for each so many locks, up to a limit: stores commit writes in groups. */
+    private static final int LOCKS_PER_THREAD = 100;
+
+    private static final int MOST_THREADS = 32;
+
+    private static final int LOCKS_PER_READ = 250;
+
+    private final ClientContext client;
+    private final StoreBackend store;
+    private final StoreLockSettings lockSettings;
+    private final AtomicBoolean sweeping = new AtomicBoolean();
+    private final DeadSessionCleanup sweep;
+    private final Map<LockName, StoreLockDriver> drivers = new ConcurrentHashMap<>();
+
+    /** The sessions with claims here, until all lock clients have heard of their end. */
+    private final Set<SessionDriver> sessions = new CopyOnWriteArraySet<>();
+
+    StoreAdapter(ClientContext client, StoreBackend store) {
+        this.client = client;
+        this.store = store;
+        sweep = new DeadSessionCleanup(this, store);
+        StateMachineLimits limits = StateMachineLimits.defaults();
+        int room = store.capabilities().maxDocument() / CLAIM_SIZE;
+        int waiting = Math.max(1, Math.min(limits.lock().waiting(), room / 2));
+        StoreLockSettings woken = StoreLockSettings.of(
+                store.capabilities().lookAgain().toNanos(),
+                limits.with(new StateMachineLimits.LockLimits(
+                        waiting, Math.min(limits.lock().claims(), Math.max(2, room)))));
+        lockSettings = store.capabilities().has(Capability.PUSH) ? woken : woken.withoutWakeUps();
+    }
+
+    ClientContext client() {
+        return client;
+    }
+
+    StoreLockSettings lockSettings() {
+        return lockSettings;
+    }
+
+    @Override
+    public long lookAgain() {
+        return lockSettings.pace().waiting();
+    }
+
+    @Override
+    public void join() {
+        // A store can be asked at once.
+    }
+
+    @Override
+    public BackendResponse send(BackendRequest request, SessionDriver session) {
+        return send(request, new WakeUpDispatcher(session.id()));
+    }
+
+    /**
+     * Sends what a state machine asks, and turns failures into answers. The listener is that of a session to be opened.
+     */
+    BackendResponse send(BackendRequest request, WakeListener listener) {
+        try {
+            return answer(request, listener);
+        } catch (BackendUnavailableException | OutcomeUnknownException | NotPermittedException e) {
+            return new BackendResponse.Failed(e);
+        } catch (RuntimeException e) {
+            return new BackendResponse.Failed(unexpected(request, e));
+        }
+    }
+
+    private BackendResponse answer(BackendRequest request, WakeListener listener) {
+        if (request instanceof BackendRequest.Read read) {
+            return new BackendResponse.CurrentRecord(store.read(read.name()));
+        }
+        if (request instanceof BackendRequest.Post post) {
+            return new BackendResponse.CurrentRecord(store.post(post.name(), post.requests(), post.wake()));
+        }
+        if (request instanceof BackendRequest.Write write) {
+            UncontendedRelease release = write.release();
+            return new BackendResponse.Written(
+                    release == null ? store.compareAndSet(write.swap()) : store.release(release));
+        }
+        if (request instanceof BackendRequest.FindDeadSessions bury) {
+            return new BackendResponse.DeadSessions(store.sessions().bury(bury.suspects()));
+        }
+        if (request instanceof BackendRequest.Heartbeat beat) {
+            return new BackendResponse.Alive(store.sessions().beat(beat.session()));
+        }
+        if (request instanceof BackendRequest.OpenSession open) {
+            store.sessions().open(open.session(), listener);
+            return new BackendResponse.Alive(true);
+        }
+        store.sessions().close(((BackendRequest.CloseSession) request).session());
+        return new BackendResponse.Alive(false);
+    }
+
+    /** A backend that throws anything else has a fault; what it changed is not known. */
+    private static LockException unexpected(BackendRequest request, RuntimeException e) {
+        return new OutcomeUnknownException(
+                "The backend failed in a way that it should not. request="
+                        + request.getClass().getSimpleName() + " fault=" + e,
+                e);
+    }
+
+    /** Hands the wake-ups for a session to the lock clients. */
+    private final class WakeUpDispatcher implements WakeListener {
+        private final String session;
+
+        WakeUpDispatcher(String session) {
+            this.session = session;
+        }
+
+        @Override
+        public void wake(LockName name) {
+            if (!client.isClosed()) {
+                driver(name).wake(session);
+            }
+        }
+
+        @Override
+        public void gap() {
+            drivers.values().forEach(driver -> driver.wake(session));
+        }
+    }
+
+    private StoreLockDriver driver(LockName name) {
+        return drivers.computeIfAbsent(name, absent -> new StoreLockDriver(this, absent));
+    }
+
+    @Override
+    public ClaimUpdateTracker want(
+            LockName name,
+            SessionDriver session,
+            LockOperation operation,
+            BiConsumer<ClaimUpdateTracker, ClaimUpdate> turn) {
+        sessions.add(session);
+        while (true) {
+            StoreLockDriver driver = driver(name);
+            endLostSessions(name, driver, session);
+            ClaimUpdateTracker handle = new ClaimUpdateTracker(operation.id(), name, driver, session, turn);
+            if (driver.want(operation, handle)) {
+                if (session.isOver()) {
+                    sessions.remove(session);
+                    driver.sessionEnded(
+                            session.id(),
+                            new BackendUnavailableException(
+                                    "The session ended before the claim was sent. session=" + session.id(), null));
+                } else if (client.isClosed()) {
+                    driver.withdrawUnlessAnswered(handle, false); // it came too late for those that close() withdraws
+                }
+                return handle;
+            }
+        }
+    }
+
+    /** A holder may hear of its loss and ask again before the lock client hears that the old session is over. */
+    private void endLostSessions(LockName name, StoreLockDriver driver, SessionDriver asking) {
+        for (SessionDriver other : sessions) {
+            if (other != asking && other.isOver()) {
+                driver.sessionEnded(
+                        other.id(),
+                        new BackendUnavailableException(
+                                "The session ended while the claim waited, so its place in the queue is gone; acquire"
+                                        + " again to stand at the end. name=" + name.value() + " session=" + other.id(),
+                                null));
+            }
+        }
+    }
+
+    @Override
+    public void sessionOpened() {
+        if (sweeping.compareAndSet(false, true)) {
+            sweep.begin();
+        }
+    }
+
+    @Override
+    public void sessionEnded(SessionDriver session, Function<LockName, LockException> why) {
+        drivers.forEach((name, driver) -> driver.sessionEnded(session.id(), why.apply(name)));
+        sessions.remove(session);
+    }
+
+    void tidy(LockName name) {
+        driver(name).removeDeadClaims();
+    }
+
+    void drop(LockName name, StoreLockDriver driver) {
+        drivers.remove(name, driver);
+    }
+
+    @Override
+    public List<LockName> names(String prefix, String after, int limit) {
+        return store.names(prefix, after, limit);
+    }
+
+    DecodedRecord look(LockName name) {
+        return DecodedRecord.of(name, store.read(name), Set.of(), lockSettings.limits());
+    }
+
+    @Override
+    public LockInfo inspect(LockName name) {
+        return reading(name, () -> describe(name, store.read(name)));
+    }
+
+    /** Several locks as they are now, in few requests. */
+    List<LockInfo> inspectAll(List<LockName> names) {
+        List<LockInfo> infos = new ArrayList<>();
+        for (int from = 0; from < names.size(); from += LOCKS_PER_READ) {
+            List<LockName> part = names.subList(from, Math.min(names.size(), from + LOCKS_PER_READ));
+            Iterator<LockRecord> records =
+                    reading(part.get(0), () -> store.readAll(part)).iterator();
+            part.forEach(name -> infos.add(reading(name, () -> describe(name, records.next()))));
+        }
+        return infos;
+    }
+
+    private LockInfo describe(LockName name, LockRecord record) {
+        DecodedRecord decoded = DecodedRecord.of(name, record, Set.of(), lockSettings.limits());
+        if (!decoded.coming().sessions().isEmpty()) {
+            sweep.inspected(name);
+        }
+        return LockInfoFactory.of(decoded);
+    }
+
+    private static <T> T reading(LockName name, Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (UnreadableDocumentException e) {
+            throw new BackendUnavailableException(
+                    "The store holds something that is not a lock of this version. name=" + name.value(), e);
+        } catch (LockException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw new BackendUnavailableException(
+                    "The backend failed in a way that it should not. name=" + name.value(), e);
+        }
+    }
+
+    @Override
+    public void leave(SessionDriver session, long giveUpAt) {
+        Queue<StoreLockDriver> remaining = new ConcurrentLinkedQueue<>(drivers.values());
+        Runnable release = () -> {
+            for (StoreLockDriver driver = remaining.poll(); driver != null; driver = remaining.poll()) {
+                driver.leave(session, giveUpAt);
+            }
+        };
+        CompletableFuture<?>[] others =
+                new CompletableFuture<?>[Math.min(MOST_THREADS, remaining.size() / LOCKS_PER_THREAD)];
+        for (int i = 0; i < others.length; i++) {
+            others[i] = CompletableFuture.runAsync(release, client.threads().workers());
+        }
+        release.run();
+        boolean unused = client.time().await(giveUpAt, CompletableFuture.allOf(others));
+    }
+
+    @Override
+    public void close() {
+        // The store itself is closed by the client.
+        sweep.close();
+        drivers.values().forEach(StoreLockDriver::close);
+    }
+}

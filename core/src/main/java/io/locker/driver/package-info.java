@@ -1,0 +1,5 @@
+/** Runs the protocols and the sessions of a client on threads, against a store, a log or a service. */
+@NullMarked
+package io.locker.driver;
+
+import org.jspecify.annotations.NullMarked;

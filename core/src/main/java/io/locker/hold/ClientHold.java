@@ -1,0 +1,464 @@
+package io.locker.hold;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.FencingToken;
+import io.locker.api.LockException;
+import io.locker.api.LockInfo;
+import io.locker.api.LockLostException;
+import io.locker.api.LockMode;
+import io.locker.api.LockName;
+import io.locker.api.Loss;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.api.Release;
+import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.ClientContext;
+import io.locker.driver.HoldListener;
+import io.locker.driver.SessionDriver;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
+import io.locker.spi.TimeSource;
+import io.locker.statemachine.Grant;
+import java.lang.ref.Cleaner;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A hold as the client has it: the deadline of its session, or its own if that is earlier. What the program has is an
+ * {@link LeakDetectingHold}, which does as {@link io.locker.api.Hold} says by what is here.
+ */
+public final class ClientHold implements HoldListener {
+    /** Where the hold is between its grant and its end. */
+    private enum State {
+        HELD,
+        RELEASED,
+        LOST
+    }
+
+    private final HoldContext context;
+    private final ClientContext client;
+    private final ClaimUpdateTracker handle;
+    private final Grant grant;
+    private final HoldNotifications signals;
+    private final HoldLogger log;
+    private final LockModeConversion conversion;
+    private final HoldChangeSender changes;
+    private final ReentrantLock extending = new ReentrantLock();
+    private final AtomicReference<State> state = new AtomicReference<>(State.HELD);
+    private volatile FencingToken token;
+    private volatile HoldTerms terms;
+    private volatile TimeSource.@Nullable Timer end;
+    private volatile @Nullable Loss loss;
+    private volatile Cleaner.@Nullable Cleanable owner;
+
+    public ClientHold(HoldContext context, ClaimUpdateTracker handle, Grant grant, HoldTerms terms) {
+        this.context = context;
+        client = context.client();
+        this.handle = handle;
+        this.grant = grant;
+        this.terms = terms;
+        token = new FencingToken(grant.token());
+        signals = new HoldNotifications(client.threads().callbacks(), client.time(), this::deadline);
+        log = new HoldLogger(this, client.threads());
+        conversion = new LockModeConversion(context, this, handle);
+        changes = new HoldChangeSender(client, this);
+        context.deadlocks().held(handle.actor(), this); // before anything can end it
+        end = terms.hasEnd() ? client.time().at(terms.endsAt(), this::timeIsUp) : null;
+        handle.session().add(this);
+        handle.holds(this);
+    }
+
+    /** Gives the hold to the program, and takes what watches over the owner until the hold ends. */
+    void ownedBy(Thread taker, Cleaner.Cleanable watch) {
+        owner = watch;
+        log.takenBy(taker);
+        if (state.get() != State.HELD) {
+            watch.clean();
+        }
+    }
+
+    /** A kept grant goes on as the hold that borrowed it last. */
+    public void continueAs(FencingToken borrowed, long takenAt) {
+        token = borrowed;
+        terms = new HoldTerms(name(), takenAt, terms.longest(), terms.least(), terms.attached());
+    }
+
+    /** The owner is gone. That may be what the program wants, so the lock stays taken: its work may go on. */
+    void forgotten() {
+        if (state.get() == State.HELD) {
+            log.forgotten();
+        }
+    }
+
+    /** The holds of a session that have not ended. */
+    public static Stream<ClientHold> of(SessionDriver session) {
+        return session.holds().stream().map(ClientHold.class::cast);
+    }
+
+    private long deadline() {
+        return terms.deadline(handle.session().deadline());
+    }
+
+    public ClaimUpdateTracker handle() {
+        return handle;
+    }
+
+    public LockName name() {
+        return terms.name();
+    }
+
+    LockMode mode() {
+        return grant.claim().demand().mode();
+    }
+
+    public String session() {
+        return handle.session().id();
+    }
+
+    /** The hold as fields for a message. */
+    String fields() {
+        return "name=" + name().value() + " token=" + token;
+    }
+
+    AcquireOptionValidation.HoldDurations kept() {
+        return new AcquireOptionValidation.HoldDurations(handle.session().lease(), terms.longest(), terms.least());
+    }
+
+    String purpose() {
+        return grant.claim().origin().purpose();
+    }
+
+    Duration heldFor() {
+        return Duration.ofMillis((client.time().nanos() - terms.grantedAt()) / 1_000_000);
+    }
+
+    /** Whether this is, alone or with others, a hold of a lock. */
+    boolean covers(LockName one) {
+        return name().equals(one) || grant.claim().together().contains(one);
+    }
+
+    HoldLogger log() {
+        return log;
+    }
+
+    public FencingToken token() {
+        return token;
+    }
+
+    public boolean isValid() {
+        return state.get() == State.HELD && !isPastDeadline();
+    }
+
+    /** As {@link #isValid()}, and only looks. */
+    public boolean isHeld() {
+        return state.get() == State.HELD && deadline() - client.time().nanos() > 0;
+    }
+
+    private boolean isPastDeadline() {
+        HoldTerms agreed = terms; // read once: a hold that was seen to be over stays over, whoever extends it
+        if (agreed.deadline(handle.session().deadline()) - client.time().nanos() > 0) {
+            return false;
+        }
+        if (agreed.isOver(client.time().nanos())) {
+            timeIsUp();
+        } else {
+            handle.session().notice();
+        }
+        return true;
+    }
+
+    public Duration remaining() {
+        if (!isValid()) {
+            return Duration.ZERO;
+        }
+        return Duration.ofMillis(Math.max(0, (deadline() - client.time().nanos()) / 1_000_000));
+    }
+
+    void check() {
+        if (isValid()) {
+            return;
+        }
+        if (state.get() == State.RELEASED) {
+            throw released();
+        }
+        throw new LockLostException(loss(), null, null);
+    }
+
+    void extend(Duration maxHold, Duration holdAtLeast) {
+        extending.lock();
+        try {
+            HoldTerms extended = terms.extended(client, maxHold, holdAtLeast);
+            check();
+            cancelEnd();
+            terms = extended;
+            end = client.time().at(extended.endsAt(), this::timeIsUp);
+        } finally {
+            extending.unlock();
+        }
+        signals.deadlineMoved();
+        if (state.get() != State.HELD) {
+            cancelEnd();
+            check();
+        }
+    }
+
+    /** Why it was lost; past the deadline that is known before anybody has said so. */
+    Loss loss() {
+        Loss known = loss;
+        if (known != null) {
+            return known;
+        }
+        Loss.Reason overdue = handle.session().overdue();
+        return new Loss(overdue == null ? Loss.Reason.EXPIRED : overdue, name(), token, "The deadline has passed.");
+    }
+
+    CompletableFuture<Loss> lost() {
+        return signals.lost();
+    }
+
+    void onDanger(Duration before, Runnable act) {
+        signals.onDanger(before, act);
+    }
+
+    void onContended(Runnable act) {
+        signals.onContended(act);
+    }
+
+    @Override
+    public void contended() {
+        context.contention().contended(name(), grant.isKept());
+        handle.stopKeeping();
+        signals.contended();
+    }
+
+    @Override
+    public void takenAway(Loss.Reason reason, String detail) {
+        Loss.Reason overdue = handle.session().overdue();
+        lose(overdue == null ? reason : overdue, detail);
+    }
+
+    @Override
+    public void lose(Loss.Reason reason, String detail) {
+        handle.stopKeeping();
+        Loss told = new Loss(reason, name(), token, detail);
+        if (loss == null && state.get() == State.HELD) {
+            loss = told; // whoever sees the new state must find a reason
+        }
+        if (state.compareAndSet(State.HELD, State.LOST)) {
+            loss = told;
+            over();
+            signals.tellLoss(told);
+            log.lost(told);
+            handle.holdEnded(this, told.reason());
+            handle.lost(new ClaimUpdate.Lost(handle.id(), reason, detail));
+            if (handle.session().isOver()) {
+                handle.driver().forget(handle);
+            }
+        }
+    }
+
+    private void timeIsUp() {
+        if (state.get() == State.HELD) {
+            lose(Loss.Reason.EXPIRED, "The longest time allowed for the hold is over.");
+            client.threads().request(() -> sendRelease(lingerMicros()));
+        }
+    }
+
+    private void over() {
+        handle.session().remove(this);
+        context.deadlocks().ended(handle.actor(), this);
+        cancelEnd();
+        Cleaner.Cleanable watch = owner;
+        if (watch != null) {
+            watch.clean();
+        }
+    }
+
+    private void cancelEnd() {
+        TimeSource.Timer timer = end;
+        if (timer != null) {
+            timer.cancel();
+        }
+    }
+
+    public long lingerMicros() {
+        return terms.lingerMicros(client.time().nanos());
+    }
+
+    private void sendRelease(long lingerMicros) {
+        handle.release(lingerMicros);
+        handle.driver().drive(handle.end()::isDone);
+    }
+
+    /** What sends the operations that change this hold. */
+    public HoldChangeSender changes() {
+        return changes;
+    }
+
+    public Optional<LockInfo.AttachedValue> attached() {
+        return terms.attached();
+    }
+
+    ClientHold upgrade(AcquireOptions options) throws InterruptedException {
+        return conversion.upgrade(options);
+    }
+
+    Optional<ClientHold> tryUpgrade() {
+        return conversion.tryUpgrade();
+    }
+
+    ClientHold downgrade(LockMode mode) {
+        return conversion.downgrade(mode);
+    }
+
+    boolean isPermits() {
+        return grant.claim().demand().limit() > 0;
+    }
+
+    /** Somebody else has ended the hold, or the store has. */
+    RuntimeException ended(String detail) {
+        takenAway(Loss.Reason.BROKEN, detail);
+        return state.get() == State.RELEASED ? released() : new LockLostException(loss(), null, null);
+    }
+
+    private IllegalStateException released() {
+        return new IllegalStateException("The hold was released. " + fields());
+    }
+
+    /** The hold that this one has become. */
+    ClientHold converted(ClaimUpdate update) {
+        if (update instanceof ClaimUpdate.Converted converted && state.compareAndSet(State.HELD, State.RELEASED)) {
+            over();
+            signals.end();
+            Grant next = converted.grant().withTokenAtLeast(token.value());
+            ClientHold changed = new ClientHold(context, handle, next, terms);
+            Loss.Reason overdue = handle.session().overdue();
+            if (overdue != null) {
+                changed.lose(overdue, ""); // the session has told its holds before this one was among them
+            }
+            return changed;
+        }
+        if (update instanceof ClaimUpdate.Refused refused) {
+            throw LockFailureTranslator.refused(name(), refused.refusal());
+        }
+        if (update instanceof ClaimUpdate.Failed failed) {
+            throw LockFailureTranslator.about(fields(), failed.why());
+        }
+        throw ended("The store no longer knows the grant.");
+    }
+
+    Release release() {
+        endBy(Runnable::run);
+        return state.get() == State.LOST
+                ? Release.ALREADY_LOST
+                : released(TimedWaits.awaitUpdate(client, handle.end(), handle.driver()));
+    }
+
+    CompletableFuture<Release> releaseAsync() {
+        endBy(client.threads()::requestOrRun);
+        return state.get() == State.LOST
+                ? CompletableFuture.completedFuture(Release.ALREADY_LOST)
+                : client.threads().promise(TimedWaits.within(client, handle.end()), this::released);
+    }
+
+    /** Ends the hold, and has somebody tell the store. */
+    public void endBy(Executor sender) {
+        if (isPastDeadline() && state.get() == State.HELD) {
+            takenAway(Loss.Reason.EXPIRED, "The deadline has passed.");
+            client.threads().request(() -> sendRelease(lingerMicros()));
+        }
+        if (state.compareAndSet(State.HELD, State.RELEASED)) {
+            over();
+            signals.end();
+            handle.release(lingerMicros()); // here, so that a client that closes next finds it queued
+            sender.execute(() -> handle.driver().drive(handle.end()::isDone));
+        }
+    }
+
+    /** What the store has found, if it answered in time. */
+    private Release released(@Nullable ClaimUpdate update) {
+        if (update == null) {
+            handle.holdEnded(this, null);
+            throw new OutcomeUnknownException(
+                    "The backend did not answer the release in time; it is tried again in the background. " + fields(),
+                    null);
+        }
+        if (update instanceof ClaimUpdate.Released released && released.found()) {
+            handle.holdEnded(this, null);
+            return Release.RELEASED;
+        }
+        foundLost(update);
+        return Release.ALREADY_LOST;
+    }
+
+    /** Releases one of the locks that are held together; the others stay held. Doing it again is no change. */
+    Release releaseOne(LockName one) {
+        if (!isValid()) {
+            return release(); // it is over in all of them
+        }
+        try {
+            changes.answerTo(new LockOperation.ReleaseOne(handle.id(), one));
+            return Release.RELEASED;
+        } catch (LockLostException | IllegalStateException over) {
+            return release();
+        }
+    }
+
+    /** A release on a thread of the client. */
+    public CompletableFuture<Release> later(Supplier<Release> release) {
+        return client.threads().later(release);
+    }
+
+    /** The release came too late: the hold counts as lost, and that is told. */
+    private void foundLost(ClaimUpdate update) {
+        Loss.Reason reason = handle.session().isOver() ? Loss.Reason.EXPIRED : Loss.Reason.BROKEN;
+        Loss told = update instanceof ClaimUpdate.Lost lost
+                ? new Loss(lost.reason(), name(), token, lost.detail())
+                : new Loss(reason, name(), token, "The store no longer knows the grant.");
+        if (state.compareAndSet(State.RELEASED, State.LOST)) {
+            loss = told;
+            signals.tellLoss(told);
+            log.lost(told);
+            handle.holdEnded(this, told.reason());
+        }
+    }
+
+    public void close() {
+        try {
+            release();
+        } catch (LockException | IllegalStateException e) {
+            // The lock client goes on trying, and the lease ends by itself: there is nothing that a caller of close
+            // could do.
+            Objects.requireNonNull(e);
+        }
+    }
+
+    boolean wasLost() {
+        return state.get() == State.LOST;
+    }
+
+    boolean wasReleased() {
+        return state.get() == State.RELEASED;
+    }
+
+    /** Such a hold could not be kept: the session is over. */
+    public BackendUnavailableException tooLate() {
+        return new BackendUnavailableException(
+                "The session ended before the lock was granted; acquire again. name=" + name().value() + " session="
+                        + handle.session().id(),
+                null);
+    }
+
+    @Override
+    public String toString() {
+        return "Hold[name=" + name().value() + " mode=" + mode() + " token=" + token + " state=" + state.get() + "]";
+    }
+}

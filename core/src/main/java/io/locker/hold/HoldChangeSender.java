@@ -1,0 +1,86 @@
+package io.locker.hold;
+
+import io.locker.api.DurationText;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.driver.ClientContext;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the operations that change a hold, such as attaching a value, and turns the answers into results or failures.
+ */
+public final class HoldChangeSender {
+    private static final int LONGEST_VALUE = 4_000;
+    private static final Duration LONGEST_KEPT = Duration.ofDays(3650);
+
+    private final ClientContext client;
+    private final ClientHold hold;
+    private final ReentrantLock changing = new ReentrantLock();
+
+    HoldChangeSender(ClientContext client, ClientHold hold) {
+        this.client = client;
+        this.hold = hold;
+    }
+
+    void attach(String text, Duration keepFor) {
+        if (UnicodeValidation.whole("text", text).length() > LONGEST_VALUE) {
+            throw new IllegalArgumentException(
+                    "A value has at most " + LONGEST_VALUE + " characters. length=" + text.length());
+        }
+        if (Objects.requireNonNull(keepFor, "keepFor").compareTo(LONGEST_KEPT) > 0) {
+            throw new IllegalArgumentException(
+                    "A value is kept for 3650 days at most. keepFor=" + DurationText.of(keepFor));
+        }
+        hold.check();
+        if (keepFor.compareTo(Duration.ZERO) > 0) {
+            client.requireTime("A value that falls due cannot be attached", hold.name());
+        }
+        LockOperation operation =
+                new LockOperation.Attach(hold.handle().id(), text, Math.max(0, keepFor.toNanos() / 1_000));
+        answerTo(operation);
+    }
+
+    /** Sends an operation that changes the hold; what becomes of it is told, also if the hold is lost. */
+    CompletableFuture<ClaimUpdate> change(LockOperation operation) {
+        CompletableFuture<ClaimUpdate> pending = hold.handle().change(operation);
+        if (hold.wasLost()) {
+            pending.complete(new ClaimUpdate.Lost(
+                    hold.handle().id(), hold.loss().reason(), hold.loss().detail()));
+        }
+        return pending;
+    }
+
+    /** Sends an operation that is answered soon, and waits for the answer. */
+    public ClaimUpdate answerTo(LockOperation operation) {
+        ClaimUpdate update = answerInTurn(operation);
+        if (update == null) {
+            throw new OutcomeUnknownException("The backend did not answer in time. " + hold.fields(), null);
+        }
+        if (update instanceof ClaimUpdate.Failed failed) {
+            throw LockFailureTranslator.about(hold.fields(), failed.why());
+        }
+        if (update instanceof ClaimUpdate.Refused refused) {
+            throw LockFailureTranslator.refused(hold.name(), refused.refusal());
+        }
+        if (update instanceof ClaimUpdate.Lost || update instanceof ClaimUpdate.Released) {
+            throw hold.ended("The store no longer knows the grant.");
+        }
+        return update;
+    }
+
+    /** One change after the other: answers do not say which of several they are about. */
+    private @Nullable ClaimUpdate answerInTurn(LockOperation operation) {
+        changing.lock();
+        try {
+            return TimedWaits.awaitUpdate(
+                    client, change(operation), hold.handle().driver());
+        } finally {
+            changing.unlock();
+        }
+    }
+}

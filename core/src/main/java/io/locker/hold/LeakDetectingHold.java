@@ -1,0 +1,191 @@
+package io.locker.hold;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.FencingToken;
+import io.locker.api.Hold;
+import io.locker.api.LockInfo;
+import io.locker.api.LockMode;
+import io.locker.api.LockName;
+import io.locker.api.Loss;
+import io.locker.api.Release;
+import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * A hold in the hands of the program. The client does not refer to it, so it notices when the program has forgotten a
+ * hold without releasing it.
+ *
+ * <p>Whatever ends the hold, or may wait for long, keeps this reachable until it is done.
+ */
+public final class LeakDetectingHold implements Hold {
+    private static final Cleaner FORGOTTEN = Cleaner.create();
+
+    private final ClientHold hold;
+
+    private LeakDetectingHold(ClientHold hold) {
+        this.hold = hold;
+    }
+
+    /** Gives a hold to the program, on the thread that asked for it. */
+    public static LeakDetectingHold of(ClientHold hold) {
+        return of(hold, Thread.currentThread());
+    }
+
+    /** Gives a hold to the program, for which a thread has asked. */
+    public static LeakDetectingHold of(ClientHold hold, Thread taker) {
+        LeakDetectingHold owned = new LeakDetectingHold(hold);
+        hold.ownedBy(taker, FORGOTTEN.register(owned, hold::forgotten));
+        return owned;
+    }
+
+    /** Why it was lost. */
+    public Loss loss() {
+        return hold.loss();
+    }
+
+    public boolean wasReleased() {
+        return hold.wasReleased();
+    }
+
+    /** Releases one of the locks that are held together. */
+    public Release releaseOne(LockName one) {
+        try {
+            return hold.releaseOne(one);
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    /** A release on a thread of the client. */
+    public CompletableFuture<Release> later(Supplier<Release> release) {
+        return hold.later(release);
+    }
+
+    @Override
+    public LockName name() {
+        return hold.name();
+    }
+
+    @Override
+    public LockMode mode() {
+        return hold.mode();
+    }
+
+    @Override
+    public FencingToken token() {
+        return hold.token();
+    }
+
+    @Override
+    public String session() {
+        return hold.session();
+    }
+
+    @Override
+    public boolean isValid() {
+        return hold.isValid();
+    }
+
+    @Override
+    public Duration remaining() {
+        return hold.remaining();
+    }
+
+    @Override
+    public void check() {
+        hold.check();
+    }
+
+    @Override
+    public void extend(Duration maxHold, Duration holdAtLeast) {
+        hold.extend(maxHold, holdAtLeast);
+    }
+
+    @Override
+    public CompletableFuture<Loss> lost() {
+        return hold.lost();
+    }
+
+    @Override
+    public void onDanger(Duration before, Runnable act) {
+        hold.onDanger(before, act);
+    }
+
+    @Override
+    public void onContended(Runnable act) {
+        hold.onContended(act);
+    }
+
+    @Override
+    public void attach(String text, Duration keepFor) {
+        hold.changes().attach(text, keepFor);
+    }
+
+    @Override
+    public Optional<LockInfo.AttachedValue> attached() {
+        return hold.attached();
+    }
+
+    @Override
+    public Hold upgrade(AcquireOptions options) throws InterruptedException {
+        try {
+            return of(hold.upgrade(options));
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    @Override
+    public Optional<Hold> tryUpgrade() {
+        try {
+            return hold.tryUpgrade().map(LeakDetectingHold::of);
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    @Override
+    public Hold downgrade(LockMode mode) {
+        try {
+            return of(hold.downgrade(mode));
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    @Override
+    public Release release() {
+        try {
+            return hold.release();
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Release> releaseAsync() {
+        try {
+            return hold.releaseAsync();
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            hold.close();
+        } finally {
+            Reference.reachabilityFence(this);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return hold.toString();
+    }
+}

@@ -1,0 +1,142 @@
+package io.locker.hold;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.LockMode;
+import io.locker.api.NotPermittedException;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.ClientContext;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a hold changes its mode. Whatever ends the wait for an upgrade but the upgrade itself, the hold is left as it
+ * was, here and in the store.
+ */
+final class LockModeConversion {
+    private final ClientContext client;
+    private final LocalDeadlockDetector deadlocks;
+    private final ClientHold hold;
+    private final ClaimUpdateTracker handle;
+    private final AtomicBoolean underWay = new AtomicBoolean();
+
+    LockModeConversion(HoldContext context, ClientHold hold, ClaimUpdateTracker handle) {
+        client = context.client();
+        deadlocks = context.deadlocks();
+        this.hold = hold;
+        this.handle = handle;
+    }
+
+    ClientHold upgrade(AcquireOptions options) throws InterruptedException {
+        AcquireOptionValidation.checkUpgrade(options, hold.kept());
+        TimedWaits.throwIfInterrupted();
+        begin();
+        try {
+            refuseUnlessUpgradable();
+            Optional<Duration> longest = options.waitAtMost();
+            ClaimUpdate update = longest.filter(Duration::isZero).isPresent() ? null : awaitUpgrade(longest);
+            Optional<ClientHold> upgraded = update == null ? upgradeNow() : Optional.of(hold.converted(update));
+            return upgraded.orElseThrow(() -> TimedWaits.timeout(handle.driver().others(handle), hold));
+        } finally {
+            underWay.set(false);
+        }
+    }
+
+    Optional<ClientHold> tryUpgrade() {
+        begin();
+        try {
+            refuseUnlessUpgradable();
+            return upgradeNow();
+        } finally {
+            underWay.set(false);
+        }
+    }
+
+    ClientHold downgrade(LockMode mode) {
+        Objects.requireNonNull(mode, "mode");
+        client.requireShared("A hold cannot be downgraded", hold.name());
+        begin();
+        try {
+            if (mode.compareTo(hold.mode()) <= 0 || hold.isPermits()) {
+                throw new NotPermittedException(
+                        "A downgrade leads to a weaker mode of a lock. " + hold.fields() + " from=" + hold.mode()
+                                + " to=" + mode,
+                        null);
+            }
+            return hold.converted(hold.changes().answerTo(new LockOperation.Convert(handle.id(), mode)));
+        } finally {
+            underWay.set(false);
+        }
+    }
+
+    private void begin() {
+        hold.check();
+        if (!underWay.compareAndSet(false, true)) {
+            throw new IllegalStateException("Another thread is changing the mode of this hold. " + hold.fields());
+        }
+    }
+
+    private void refuseUnlessUpgradable() {
+        if (hold.mode() != LockMode.UPDATE) {
+            throw new NotPermittedException(
+                    "Only a hold in mode UPDATE can become exclusive. " + hold.fields() + " mode=" + hold.mode(), null);
+        }
+    }
+
+    /** Waits for the readers to leave; null when the time is over. */
+    private @Nullable ClaimUpdate awaitUpgrade(Optional<Duration> longest) throws InterruptedException {
+        LocalDeadlockDetector.Wait wait =
+                new LocalDeadlockDetector.Wait(handle.actor(), hold.name(), LockMode.EXCLUSIVE, hold);
+        deadlocks.begin(wait);
+        try {
+            return awaitReaders(longest);
+        } finally {
+            deadlocks.end(wait);
+        }
+    }
+
+    private @Nullable ClaimUpdate awaitReaders(Optional<Duration> longest) throws InterruptedException {
+        long giveUpAt = client.time().nanos() + longest.map(Duration::toNanos).orElse(Long.MAX_VALUE / 4);
+        CompletableFuture<ClaimUpdate> pending =
+                hold.changes().change(new LockOperation.Convert(handle.id(), LockMode.EXCLUSIVE));
+        handle.driver().drive(() -> pending.isDone() || client.time().nanos() - giveUpAt >= 0);
+        try {
+            long longAt = client.time().nanos() + TimedWaits.LONG.toNanos();
+            if (giveUpAt - longAt > 0) {
+                ClaimUpdate soon = TimedWaits.awaitInterruptibly(longAt, client.time(), pending);
+                if (soon != null) {
+                    return soon;
+                }
+                TimedWaits.tellOfWaiting(client.threads(), () -> handle.driver().others(handle), hold);
+            }
+            return TimedWaits.awaitInterruptibly(giveUpAt, client.time(), pending);
+        } catch (InterruptedException e) {
+            ClaimUpdate unused = TimedWaits.awaitUpdate(client, stay(), handle.driver());
+            throw e;
+        }
+    }
+
+    /** Upgrades if no reader is in the way, and ends the wait if one is. Readers that are dead are found to be so. */
+    private Optional<ClientHold> upgradeNow() {
+        ClaimUpdate update;
+        try {
+            update = hold.changes()
+                    .answerTo(new LockOperation.Convert(handle.id(), LockMode.EXCLUSIVE, LockOperation.WaitMode.TRY));
+        } catch (OutcomeUnknownException e) {
+            CompletableFuture<ClaimUpdate> unused = stay();
+            handle.driver().driveLater();
+            throw e;
+        }
+        return update instanceof ClaimUpdate.Busy ? Optional.empty() : Optional.of(hold.converted(update));
+    }
+
+    private CompletableFuture<ClaimUpdate> stay() {
+        return hold.changes().change(new LockOperation.Convert(handle.id(), LockMode.UPDATE));
+    }
+}

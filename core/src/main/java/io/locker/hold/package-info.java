@@ -1,0 +1,5 @@
+/** A hold from its grant to its end: its deadline, its changes, its loss and its release. */
+@NullMarked
+package io.locker.hold;
+
+import org.jspecify.annotations.NullMarked;

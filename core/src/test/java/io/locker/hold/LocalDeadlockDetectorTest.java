@@ -1,0 +1,120 @@
+package io.locker.hold;
+
+import static io.locker.api.AcquireOptions.within;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.locker.Locker;
+import io.locker.api.AcquireOptions;
+import io.locker.api.DeadlockException;
+import io.locker.api.Hold;
+import io.locker.api.LockTimeoutException;
+import io.locker.api.Ticket;
+import java.time.Duration;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Circles of waiting in one client of a store, which does not look for them itself. Tickets wait without a thread. */
+@Timeout(180)
+class LocalDeadlockDetectorTest {
+    private static final AcquireOptions ONE = AcquireOptions.defaults().actor("one");
+    private static final AcquireOptions TWO = AcquireOptions.defaults().actor("two");
+    private static final AcquireOptions THREE = AcquireOptions.defaults().actor("three");
+
+    private final Locker locker = Locker.open("memory:");
+
+    @AfterEach
+    void close() {
+        locker.close();
+    }
+
+    private static void isCircle(ThrowingCallable waiting, String... steps) {
+        assertThatThrownBy(waiting).isInstanceOfSatisfying(DeadlockException.class, deadlock -> {
+            assertThat(deadlock.cycle()).containsExactly(steps);
+            assertThat(deadlock.retryIsSafe()).isTrue();
+        });
+    }
+
+    private void isNoCircle(String name, AcquireOptions options) {
+        assertThatThrownBy(() -> locker.lock(name).acquire(options.waitAtMost(Duration.ofMillis(20))))
+                .isInstanceOf(LockTimeoutException.class);
+    }
+
+    @Test
+    void whoWouldCloseACircleIsToldItsSteps() throws Exception {
+        Hold a = locker.lock("a").acquire(ONE);
+        locker.lock("b").acquire(TWO);
+        locker.lock("c").acquire(THREE);
+        locker.lock("c").takeTicket(TWO);
+        Ticket last = locker.lock("a").takeTicket(THREE);
+
+        isCircle(() -> locker.lock("b").acquire(ONE), "one waits for b", "two waits for c", "three waits for a");
+
+        assertThat(locker.lock("b").inspect().waiters()).isEmpty();
+        a.release();
+        assertThat(last.await().isValid()).isTrue();
+    }
+
+    @Test
+    void whoWaitsForItselfIsTold() throws Exception {
+        Hold hold = locker.lock("a").acquire(ONE);
+
+        isCircle(() -> locker.lock("a").acquire(ONE), "one waits for a");
+        assertThat(locker.lock("a").tryAcquire(ONE)).isEmpty();
+
+        hold.release();
+        locker.lock("a").acquire(ONE).release();
+    }
+
+    @Test
+    void whoeverGaveUpOrLetGoIsInNoCircle() throws Exception {
+        Hold a = locker.lock("a").acquire(ONE);
+        Hold b = locker.lock("b").acquire(TWO);
+        locker.lock("a").takeTicket(TWO).cancel();
+        isNoCircle("b", ONE);
+        Ticket waits = locker.lock("a").takeTicket(TWO);
+        isCircle(() -> locker.lock("b").acquire(ONE), "one waits for b", "two waits for a");
+
+        b.release();
+
+        locker.lock("b").acquire(ONE).release();
+        a.release();
+        waits.await().release();
+    }
+
+    @Test
+    void whoDoesNotExcludeOrHasNoNameIsInNoCircle() throws Exception {
+        locker.lock("a").shared().acquire(ONE);
+        locker.lock("a").update().acquire(THREE);
+        locker.lock("b").acquire(TWO);
+        locker.lock("a").update().takeTicket(TWO); // waits for the third one, beside whom the first one reads
+        locker.semaphore("s", 1).acquire(1, TWO);
+        locker.lock("nameless").acquire();
+
+        isNoCircle("b", ONE);
+        isNoCircle("nameless", ONE);
+        assertThatThrownBy(() -> locker.semaphore("s", 1)
+                        .acquire(1, within(Duration.ofMillis(20)).actor("one")))
+                .isInstanceOf(LockTimeoutException.class);
+    }
+
+    @Test
+    void whoWaitsToBecomeExclusiveMayCloseACircle() throws Exception {
+        Hold update = locker.lock("a").update().acquire(ONE);
+        Hold reader = locker.lock("a").shared().acquire(TWO);
+        Hold b = locker.lock("b").acquire(ONE);
+        Ticket waits = locker.lock("b").takeTicket(TWO);
+
+        isCircle(update::upgrade, "one waits for a", "two waits for b");
+
+        assertThat(update.isValid()).isTrue();
+        b.release();
+        waits.await().release();
+        reader.release();
+        Hold exclusive = update.upgrade();
+        isCircle(() -> locker.lock("a").acquire(ONE), "one waits for a");
+        exclusive.release();
+    }
+}
