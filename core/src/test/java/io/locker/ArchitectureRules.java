@@ -45,7 +45,7 @@ final class ArchitectureRules {
         rooms.put("views", List.of("api", "spi"));
         rooms.put("merging", List.of("api", "spi"));
         rooms.put("driver", List.of("api", "spi", "statemachine", "service", "protocol", "replica", "tableclient"));
-        rooms.put("hold", List.of("api", "spi", "statemachine", "protocol", "driver"));
+        rooms.put("hold", List.of("api", "spi", "statemachine", "service", "protocol", "driver"));
         rooms.put(
                 "client",
                 List.of("api", "spi", "statemachine", "service", "protocol", "driver", "hold", "views", "merging"));

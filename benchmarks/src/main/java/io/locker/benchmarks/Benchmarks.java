@@ -1,6 +1,6 @@
 package io.locker.benchmarks;
 
-import io.locker.benchmarks.crowd.CrowdTrial;
+import io.locker.benchmarks.crowd.NodeCapacityTrial;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.SystemDescription;
@@ -41,11 +41,13 @@ public final class Benchmarks {
         kinds.put("kept", new Kind("kept locks on each backend, beside other libraries", KeptLockTrial::new));
         kinds.put("queue", new Kind("redis: and postgresql:, the bytes of a long queue", QueueTrafficTrial::new));
         kinds.put("merge", new Kind("one row and many callers: a lock for each, beside merging", MergeTrial::new));
-        kinds.put("stream", new Kind("rabbitmq: against a message through a bare stream", LogTrial::ofStream));
-        kinds.put("topic", new Kind("kafka: against a record through a bare topic", LogTrial::ofTopic));
+        kinds.put("stream", new Kind("rabbitmq: against a message through a bare stream", LogOverheadTrial::ofStream));
+        kinds.put("topic", new Kind("kafka: against a record through a bare topic", LogOverheadTrial::ofTopic));
         kinds.put(
                 "server", new Kind("locker: on its own server, beside etcd and ZooKeeper", ServerComparisonTrial::new));
-        kinds.put("crowd", new Kind("locker: many locks, sessions and waiting claims on one node", CrowdTrial::new));
+        kinds.put(
+                "crowd",
+                new Kind("locker: many locks, sessions and waiting claims on one node", NodeCapacityTrial::new));
         kinds.put("start", new Kind("./locker run against the start of a bare JVM", CommandStartupTrial::new));
         kinds.put("memory", new Kind("heap for each hold and each waiting claim", HeapUsageTrial::new));
         kinds.put("idle", new Kind("processor time of clients that only hold a lock", IdleClientTrial::new));

@@ -4,7 +4,7 @@ import io.locker.Locker;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.Release;
-import io.locker.benchmarks.lab.Lockers;
+import io.locker.benchmarks.lab.BenchmarkClientFactory;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -25,7 +25,7 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 5, time = 1)
 @State(Scope.Thread)
 public class ClientBenchmark {
-    private final Locker locker = Lockers.withoutKeptLocks("memory:");
+    private final Locker locker = BenchmarkClientFactory.withoutKeptLocks("memory:");
     private final DistributedLock lock = locker.lock("orders/42");
     private final Locker keeper = Locker.open("memory:");
     private final DistributedLock kept = keeper.lock("orders/44");

@@ -3,8 +3,8 @@ package io.locker.benchmarks;
 import io.locker.Locker;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
+import io.locker.benchmarks.lab.BenchmarkClientFactory;
 import io.locker.benchmarks.lab.JavaProcess;
-import io.locker.benchmarks.lab.Lockers;
 import io.locker.benchmarks.lab.TimedHold;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ final class ContenderProcess {
         int threads = Integer.parseInt(args[1]);
         ExecutorService pool = Executors.newFixedThreadPool(threads);
         List<TimedHold> all = new ArrayList<>();
-        try (Locker locker = Lockers.withoutKeptLocks(args[0])) {
+        try (Locker locker = BenchmarkClientFactory.withoutKeptLocks(args[0])) {
             locker.lock("contender/" + ProcessHandle.current().pid()).acquire().close();
             DistributedLock lock = locker.lock("contest");
             JavaProcess.sayAndWait("ready");

@@ -1,7 +1,7 @@
 package io.locker.benchmarks;
 
 import io.locker.Locker;
-import io.locker.benchmarks.lab.Lockers;
+import io.locker.benchmarks.lab.BenchmarkClientFactory;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;
 import io.locker.benchmarks.lab.ScratchDirectory;
@@ -83,7 +83,7 @@ final class UncontendedFileStoreTrial implements Trial {
                 SqliteCommitBaseline bare = SqliteCommitBaseline.in(scratch.path());
                 FileStoreBaseline store =
                         FileStoreBaseline.at("file:" + scratch.path().resolve("store"));
-                Locker locker = Lockers.withoutKeptLocks(scratch.locks())) {
+                Locker locker = BenchmarkClientFactory.withoutKeptLocks(scratch.locks())) {
             report.note(SystemDescription.disk(scratch.path()));
             report.note(rounds + " rounds of " + cycles + " cycles each, after " + warmup + " rounds of warm-up.");
             AtomicInteger names = new AtomicInteger();

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * delivery applies entries and remembers what they mean. Joining the log and saving snapshots is done on threads of the
  * client.
  */
-final class LogAdapter extends StateMachineAdapter {
+final class LogAdapter extends LockTableAdapter {
     private final LogBackend log;
     private final LogFollower feed;
     private final LogParticipant participant;

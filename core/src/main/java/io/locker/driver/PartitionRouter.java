@@ -43,7 +43,7 @@ public final class PartitionRouter {
     /** Whether one claim can take all these locks at once. That needs one lock table that has them all. */
     public boolean grantsAtomically(List<LockName> names) {
         List<BackendAdapter> used = names.stream().map(this::of).distinct().toList();
-        return used.size() == 1 && used.get(0) instanceof StateMachineAdapter;
+        return used.size() == 1 && used.get(0) instanceof LockTableAdapter;
     }
 
     /** Several locks as they are now: in few requests on a store, and elsewhere one after the other. */

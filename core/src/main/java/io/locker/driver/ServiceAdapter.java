@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * remembers what it hears. Lines are opened by those who ask something and wait for the answer, or on threads of the
  * client.
  */
-final class ServiceAdapter extends StateMachineAdapter {
+final class ServiceAdapter extends LockTableAdapter {
     /** How long an explanation of a failure is waited for: it is worth less than the failure itself. */
     private static final Duration EXPLANATION = Duration.ofSeconds(1);
 

@@ -168,8 +168,8 @@ final class StoreLockDriver implements ClaimDriver {
 
     @Override
     public int position(ClaimUpdateTracker handle) {
-        ClaimUpdate.Queued adapter = handle.queuePosition();
-        return adapter == null ? 0 : adapter.position();
+        ClaimUpdate.Queued queued = handle.queuePosition();
+        return queued == null ? 0 : queued.position();
     }
 
     @Override

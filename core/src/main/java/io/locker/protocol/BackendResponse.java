@@ -5,7 +5,7 @@ import io.locker.spi.LockRecord;
 import io.locker.spi.SwapResult;
 import java.util.Set;
 
-/** The answer to an {@link BackendRequest}. */
+/** The answer to a {@link BackendRequest}. */
 public sealed interface BackendResponse {
 
     /**

@@ -29,7 +29,7 @@ class AccountFuzzTest {
             GecosBucket bucket = GecosBucket.decode(PasswdEntry.parse(text).gecos());
             RefusalChecks.checkSame(bucket, GecosBucket.decode(bucket.encode()));
             bucket.items().keySet().forEach(key -> LockRecordCodec.read(bucket, new LockName(key)));
-            new HeartbeatWatch(new VirtualTime()).expired("a", bucket);
+            new StalledHeartbeatDetector(new VirtualTime()).expired("a", bucket);
         } catch (IllegalArgumentException e) {
             RefusalChecks.check(e);
         }

@@ -39,7 +39,7 @@ final class NisBackend implements StoreBackend {
 
     NisBackend(BucketStore buckets, TimeSource time) {
         this.buckets = buckets;
-        sessions = new NisSessions(buckets, new HeartbeatWatch(time));
+        sessions = new NisSessions(buckets, new StalledHeartbeatDetector(time));
     }
 
     @Override

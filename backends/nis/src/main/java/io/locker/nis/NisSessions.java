@@ -17,9 +17,9 @@ import java.util.function.Function;
  */
 final class NisSessions implements StoreSessions {
     private final BucketStore buckets;
-    private final HeartbeatWatch watch;
+    private final StalledHeartbeatDetector watch;
 
-    NisSessions(BucketStore buckets, HeartbeatWatch watch) {
+    NisSessions(BucketStore buckets, StalledHeartbeatDetector watch) {
         this.buckets = buckets;
         this.watch = watch;
     }
@@ -40,12 +40,12 @@ final class NisSessions implements StoreSessions {
             return Optional.of(withBeat(
                     living,
                     session,
-                    HeartbeatWatch.Heartbeat.of(session, fields).timeToLiveMicros()));
+                    StalledHeartbeatDetector.Heartbeat.of(session, fields).timeToLiveMicros()));
         });
     }
 
     private static GecosBucket withBeat(GecosBucket bucket, String session, long timeToLiveMicros) {
-        return new HeartbeatWatch.Heartbeat(session, timeToLiveMicros, bucket.version()).writeTo(bucket);
+        return new StalledHeartbeatDetector.Heartbeat(session, timeToLiveMicros, bucket.version()).writeTo(bucket);
     }
 
     @Override

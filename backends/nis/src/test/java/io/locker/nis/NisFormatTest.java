@@ -58,7 +58,7 @@ class NisFormatTest {
     @Test
     void aSessionExpiresWhenOneHeartbeatWasSeenForItsWholeTime() {
         VirtualTime time = new VirtualTime();
-        HeartbeatWatch watch = new HeartbeatWatch(time);
+        StalledHeartbeatDetector watch = new StalledHeartbeatDetector(time);
         assertThat(watch.expired("s", GecosBucket.decode("2;a,1000000,1;b,1000000,2")))
                 .isEmpty();
         time.advance(Duration.ofMillis(999));

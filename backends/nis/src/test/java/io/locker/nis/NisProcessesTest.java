@@ -2,7 +2,7 @@ package io.locker.nis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.process.TakerProcess;
+import io.locker.testkit.process.LockTakerProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,18 +21,18 @@ class NisProcessesTest {
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final Duration SHORT = Duration.ofSeconds(8);
 
-    private final List<TakerProcess> takers = new ArrayList<>();
+    private final List<LockTakerProcess> takers = new ArrayList<>();
 
     @TempDir
     private Path folder;
 
     @AfterEach
     void endProcesses() {
-        takers.forEach(TakerProcess::close);
+        takers.forEach(LockTakerProcess::close);
     }
 
-    private TakerProcess start(NisTestDomain domain, Duration lease) {
-        TakerProcess taker = TakerProcess.start(domain.address(), "taker" + takers.size(), lease);
+    private LockTakerProcess start(NisTestDomain domain, Duration lease) {
+        LockTakerProcess taker = LockTakerProcess.start(domain.address(), "taker" + takers.size(), lease);
         takers.add(taker);
         taker.await("ready", LONG);
         return taker;
@@ -58,11 +58,11 @@ class NisProcessesTest {
     /** All try at once, and the one winner releases when all have their answer. Returns its token. */
     private long contend() {
         Collections.rotate(takers, 1);
-        List<CompletableFuture<TakerProcess.Line>> attempts = takers.stream()
+        List<CompletableFuture<LockTakerProcess.Line>> attempts = takers.stream()
                 .map(taker -> CompletableFuture.supplyAsync(
                         () -> taker.ask("attempt orders", ""), task -> new Thread(task).start()))
                 .toList();
-        List<TakerProcess.Line> answers =
+        List<LockTakerProcess.Line> answers =
                 attempts.stream().map(CompletableFuture::join).toList();
         List<String> words =
                 answers.stream().map(line -> line.text().split(" ", 2)[0]).toList();
@@ -74,8 +74,8 @@ class NisProcessesTest {
     @Test
     void aKilledHolderIsReplaced() throws IOException {
         try (NisTestDomain domain = new NisTestDomain(folder)) {
-            TakerProcess waiter = start(domain, LONG);
-            TakerProcess holder = start(domain, SHORT);
+            LockTakerProcess waiter = start(domain, LONG);
+            LockTakerProcess holder = start(domain, SHORT);
             long token = holder.ask("attempt orders", "held").token();
             waiter.ask("acquire orders 120000", "waiting");
 
@@ -89,8 +89,8 @@ class NisProcessesTest {
     void aFrozenHolderCanNeitherWriteNorReleaseLate() throws IOException {
         try (NisTestDomain domain = new NisTestDomain(folder)) {
             String write = "write orders " + folder.resolve("resource");
-            TakerProcess waiter = start(domain, LONG);
-            TakerProcess holder = start(domain, SHORT);
+            LockTakerProcess waiter = start(domain, LONG);
+            LockTakerProcess holder = start(domain, SHORT);
             holder.ask("attempt orders", "held");
             holder.freeze();
             waiter.tell("acquire orders 120000");

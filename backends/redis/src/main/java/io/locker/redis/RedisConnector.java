@@ -55,7 +55,7 @@ final class RedisConnector implements AutoCloseable {
     private final DefaultEventLoopGroupProvider loops = new DefaultEventLoopGroupProvider(1, THREADS);
 
     private final DefaultEventExecutorGroup aside = new DefaultEventExecutorGroup(1, THREADS.getThreadFactory("aside"));
-    private final ClientLimitDetector clientLimit = new ClientLimitDetector();
+    private final MaxClientsRefusalCounter clientLimit = new MaxClientsRefusalCounter();
     private final LettuceTimer timer;
     private final ClientResources resources;
     private final AsyncRedisClient client;
@@ -104,7 +104,7 @@ final class RedisConnector implements AutoCloseable {
                         .tcpNoDelay(true)
                         .keepAlive(true)
                         .build());
-        MaintenanceNotifications.disable(options);
+        MaintenanceNotificationDisabler.disable(options);
         if (security.tls()) {
             options.sslOptions(sslOptions(security.ca()));
         }

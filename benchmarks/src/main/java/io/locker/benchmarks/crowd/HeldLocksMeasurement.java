@@ -25,7 +25,7 @@ import java.util.stream.LongStream;
  * @param rounds how often all give one
  */
 record HeldLocksMeasurement(SimulatedSessions.Size size, int locks, int beatMillis, int rounds)
-        implements CrowdTrial.Part {
+        implements NodeCapacityTrial.Part {
     private static final int PAGE = 100;
     private static final int PAGES = 500;
     private static final Duration LONGEST_BACKUP = Duration.ofMinutes(10);

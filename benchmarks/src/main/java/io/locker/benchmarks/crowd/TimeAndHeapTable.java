@@ -2,7 +2,6 @@ package io.locker.benchmarks.crowd;
 
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;
-import io.locker.benchmarks.lab.Spread;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,7 +73,7 @@ final class TimeAndHeapTable {
 
     /** Keeps and writes durations. */
     static List<String> row(Report report, String what, Samples samples) {
-        report.keep(what, Spread.percentiles(samples));
+        report.keep(what, samples.percentiles());
         return row(what, samples);
     }
 }

@@ -19,7 +19,8 @@ import java.util.stream.LongStream;
  * @param few how many wait for the other
  * @param times how many of each are measured, and how many go before
  */
-record WaitQueueMeasurement(SimulatedSessions.Size size, int many, int few, Times times) implements CrowdTrial.Part {
+record WaitQueueMeasurement(SimulatedSessions.Size size, int many, int few, Times times)
+        implements NodeCapacityTrial.Part {
     private static final List<String> HEAD =
             List.of("what", "count", "p50 ms", "p99 ms", "longest ms", "words said for each");
     private static final int ROUNDS = 4;

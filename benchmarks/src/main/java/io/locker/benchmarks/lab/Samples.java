@@ -1,7 +1,9 @@
 package io.locker.benchmarks.lab;
 
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /** Durations of one kind of work, in nanoseconds. */
@@ -49,5 +51,15 @@ public final class Samples {
     /** Returns all of them in ascending order. */
     public List<Long> toList() {
         return stream().boxed().toList();
+    }
+
+    /** Returns what is worth keeping of many durations. */
+    public Map<String, Object> percentiles() {
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("count", count());
+        for (double percent : new double[] {0, 10, 50, 90, 99, 99.9, 100}) {
+            all.put("p" + percent, percentile(percent));
+        }
+        return all;
     }
 }

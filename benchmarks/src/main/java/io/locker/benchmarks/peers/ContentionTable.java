@@ -1,9 +1,9 @@
 package io.locker.benchmarks.peers;
 
 import io.locker.benchmarks.lab.ContentionResult;
+import io.locker.benchmarks.lab.MedianAndRange;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;
-import io.locker.benchmarks.lab.Spread;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,18 +27,19 @@ final class ContentionTable {
         Samples waits = pooled(rounds, ContentionResult::waits);
         return List.of(
                 who,
-                Spread.of(rounds.stream().mapToDouble(ContentionResult::holdsEachSecond))
+                MedianAndRange.of(rounds.stream().mapToDouble(ContentionResult::holdsEachSecond))
                         .rate(),
-                Report.rate(Spread.of(rounds.stream().mapToDouble(ContentionResult::changesEachSecond))
+                Report.rate(MedianAndRange.of(rounds.stream().mapToDouble(ContentionResult::changesEachSecond))
                         .median()),
                 Math.round(100
-                                * Spread.of(rounds.stream().mapToDouble(ContentionResult::shareToAnotherProcess))
+                                * MedianAndRange.of(
+                                                rounds.stream().mapToDouble(ContentionResult::shareToAnotherProcess))
                                         .median())
                         + " %",
                 middleAndTail(pooled(rounds, ContentionResult::betweenProcesses)),
                 middleAndTail(pooled(rounds, ContentionResult::betweenThreads)),
                 middleAndTail(waits) + " / " + Report.millis(waits.max()),
-                Report.ratio(Spread.of(rounds.stream().mapToDouble(ContentionResult::fairness))
+                Report.ratio(MedianAndRange.of(rounds.stream().mapToDouble(ContentionResult::fairness))
                         .median()));
     }
 
@@ -58,9 +59,9 @@ final class ContentionTable {
         all.put("changesEachSecond", round.changesEachSecond());
         all.put("shareToAnotherProcess", round.shareToAnotherProcess());
         all.put("fairness", round.fairness());
-        all.put("betweenProcessesNanos", Spread.percentiles(round.betweenProcesses()));
-        all.put("betweenThreadsNanos", Spread.percentiles(round.betweenThreads()));
-        all.put("waitNanos", Spread.percentiles(round.waits()));
+        all.put("betweenProcessesNanos", round.betweenProcesses().percentiles());
+        all.put("betweenThreadsNanos", round.betweenThreads().percentiles());
+        all.put("waitNanos", round.waits().percentiles());
         return all;
     }
 }

@@ -27,7 +27,7 @@ final class CycleCounter {
     /** Cycles per second, and those of the slowest thread divided by those of the fastest. */
     record Result(double eachSecond, double fairness) {}
 
-    static Result run(LockSource locks, ContestSize shape, Duration time) throws Exception {
+    static Result run(LockSource locks, ProcessAndThreadCount shape, Duration time) throws Exception {
         long[] guarded = new long[shape.locks() * STRIDE];
         long begin = System.nanoTime();
         long end = begin + time.toNanos();

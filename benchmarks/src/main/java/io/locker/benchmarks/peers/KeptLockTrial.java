@@ -3,12 +3,12 @@ package io.locker.benchmarks.peers;
 import io.locker.Locker;
 import io.locker.benchmarks.cluster.Cluster;
 import io.locker.benchmarks.cluster.ComparedService;
+import io.locker.benchmarks.lab.BenchmarkClientFactory;
 import io.locker.benchmarks.lab.LockerCriticalSection;
-import io.locker.benchmarks.lab.Lockers;
+import io.locker.benchmarks.lab.MedianAndRange;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.ScratchDirectory;
 import io.locker.benchmarks.lab.Settings;
-import io.locker.benchmarks.lab.Spread;
 import io.locker.benchmarks.lab.Trial;
 import io.locker.benchmarks.server.ComparedClientKind;
 import io.locker.benchmarks.server.ComparedLockClient;
@@ -34,7 +34,7 @@ public final class KeptLockTrial implements Trial {
     private final Settings settings;
     private final Servers servers;
     private final List<String> backends;
-    private final List<ContestSize> shapes;
+    private final List<ProcessAndThreadCount> shapes;
     private final int rounds;
     private final int warmup;
     private final int recalls;
@@ -48,7 +48,7 @@ public final class KeptLockTrial implements Trial {
         servers = new Servers(settings);
         backends = List.of(settings.text("backends", BACKENDS).split(",", -1));
         shapes = Arrays.stream(settings.text("shapes", "1x1,1x16").split(",", -1))
-                .map(ContestSize::parse)
+                .map(ProcessAndThreadCount::parse)
                 .toList();
         rounds = settings.number("rounds", 3);
         warmup = settings.number("warmup", 3);
@@ -116,8 +116,8 @@ public final class KeptLockTrial implements Trial {
     private void measure(String address, Map<String, CycleCounter.LockSource> peers) throws Exception {
         String backend = address.substring(0, address.indexOf(':'));
         try (Locker keeper = Locker.open(address);
-                Locker plain = Lockers.withoutKeptLocks(address)) {
-            for (ContestSize shape : shapes) {
+                Locker plain = BenchmarkClientFactory.withoutKeptLocks(address)) {
+            for (ProcessAndThreadCount shape : shapes) {
                 Map<String, CycleCounter.LockSource> contestants = new LinkedHashMap<>();
                 contestants.put("kept", name -> new LockerCriticalSection(keeper.lock(name)));
                 contestants.put("not kept", name -> new LockerCriticalSection(plain.lock(name)));
@@ -130,7 +130,7 @@ public final class KeptLockTrial implements Trial {
         }
     }
 
-    private void contest(String backend, ContestSize shape, Map<String, CycleCounter.LockSource> contestants)
+    private void contest(String backend, ProcessAndThreadCount shape, Map<String, CycleCounter.LockSource> contestants)
             throws Exception {
         Map<String, List<CycleCounter.Result>> results = new LinkedHashMap<>();
         for (int round = -warmup; round < rounds; round++) {
@@ -146,9 +146,9 @@ public final class KeptLockTrial implements Trial {
                 backend,
                 shape.toString(),
                 who,
-                Spread.of(all.stream().mapToDouble(CycleCounter.Result::eachSecond))
+                MedianAndRange.of(all.stream().mapToDouble(CycleCounter.Result::eachSecond))
                         .rate(),
-                Report.ratio(Spread.of(all.stream().mapToDouble(CycleCounter.Result::fairness))
+                Report.ratio(MedianAndRange.of(all.stream().mapToDouble(CycleCounter.Result::fairness))
                         .median()))));
     }
 }

@@ -28,7 +28,7 @@ final class LibraryLoadProcess {
      * @param shape how many threads and locks
      * @param time for how long
      */
-    record Job(ComparedLibrary kind, String address, String name, ContestSize shape, Duration time) {
+    record Job(ComparedLibrary kind, String address, String name, ProcessAndThreadCount shape, Duration time) {
 
         /** Starts a process; it says {@code ready}, waits to be let go, and leaves its notes in a file. */
         JavaProcess start(Duration lease, Path directory, int index) throws IOException {
@@ -69,7 +69,7 @@ final class LibraryLoadProcess {
                 ComparedLibrary.valueOf(args[0]),
                 args[1],
                 args[2],
-                ContestSize.parse(args[3]),
+                ProcessAndThreadCount.parse(args[3]),
                 Duration.parse(args[4]));
         Path directory = Path.of(args[6]);
         int index = Integer.parseInt(args[7]);

@@ -1,8 +1,8 @@
 package io.locker.benchmarks.peers;
 
+import io.locker.benchmarks.lab.MedianAndRange;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;
-import io.locker.benchmarks.lab.Spread;
 import io.locker.benchmarks.lab.TimedHold;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +47,7 @@ record UncontendedResult(double eachSecond, Samples acquires, Samples cycles) {
         Samples cycles = Samples.of(rounds.stream().flatMapToLong(round -> round.cycles.stream()));
         return List.of(
                 who,
-                Spread.of(rounds.stream().mapToDouble(UncontendedResult::eachSecond))
+                MedianAndRange.of(rounds.stream().mapToDouble(UncontendedResult::eachSecond))
                         .rate(),
                 Report.micros(acquires.median()) + " / " + Report.micros(acquires.percentile(99)),
                 Report.micros(cycles.median()) + " / " + Report.micros(cycles.percentile(99)));
@@ -56,8 +56,8 @@ record UncontendedResult(double eachSecond, Samples acquires, Samples cycles) {
     Map<String, Object> figures() {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("cyclesEachSecond", eachSecond);
-        all.put("acquireNanos", Spread.percentiles(acquires));
-        all.put("cycleNanos", Spread.percentiles(cycles));
+        all.put("acquireNanos", acquires.percentiles());
+        all.put("cycleNanos", cycles.percentiles());
         return all;
     }
 }

@@ -1,8 +1,8 @@
 package io.locker.benchmarks.server;
 
 import io.locker.benchmarks.cluster.Cluster;
+import io.locker.benchmarks.lab.MedianAndRange;
 import io.locker.benchmarks.lab.Report;
-import io.locker.benchmarks.lab.Spread;
 import io.locker.benchmarks.lab.SystemDescription;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import org.opentest4j.TestAbortedException;
  * @param serverOptions options for the JVMs of servers
  * @param clientOptions options for the JVMs of clients
  */
-record ColdStartTrial(LoadTrial load, List<String> serverOptions, List<String> clientOptions) {
+record ColdStartTrial(ThroughputTrial load, List<String> serverOptions, List<String> clientOptions) {
     private static final List<String> HEAD =
             List.of("who", "cycles/s in all", "first round", "last round", "median round (least to most)");
 
@@ -57,6 +57,6 @@ record ColdStartTrial(LoadTrial load, List<String> serverOptions, List<String> c
                 Report.rate(rates.stream().mapToDouble(rate -> rate).average().orElseThrow()),
                 Report.rate(rates.get(0)),
                 Report.rate(rates.get(rates.size() - 1)),
-                Spread.of(rates.stream().mapToDouble(rate -> rate)).rate());
+                MedianAndRange.of(rates.stream().mapToDouble(rate -> rate)).rate());
     }
 }

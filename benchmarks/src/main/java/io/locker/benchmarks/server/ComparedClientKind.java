@@ -47,9 +47,9 @@ public enum ComparedClientKind {
         return switch (this) {
             case LOCKER_API, LOCKER_ON_ETCD, LOCKER_ON_ZOOKEEPER -> LockerLocks.open(service.title() + "://" + address);
             case LOCKER_FUTURES -> LockerAsyncLocks.open(address);
-            case LOCKER_LINE -> LockerProtocolLocks.open(address);
-            case ETCD_LOCK -> new EtcdLocks(EtcdLease.open(address));
-            case ETCD_KEY -> new EtcdKeyLocks(EtcdLease.open(address));
+            case LOCKER_LINE -> RawGrpcLocks.open(address);
+            case ETCD_LOCK -> new EtcdLocks(EtcdClientWithLease.open(address));
+            case ETCD_KEY -> new EtcdKeyLocks(EtcdClientWithLease.open(address));
             case CURATOR -> CuratorLocks.open(address);
             case ZOOKEEPER_NODE -> ZooKeeperNodeLocks.open(address);
         };

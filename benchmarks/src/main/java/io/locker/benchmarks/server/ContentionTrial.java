@@ -1,7 +1,7 @@
 package io.locker.benchmarks.server;
 
+import io.locker.benchmarks.lab.MedianAndRange;
 import io.locker.benchmarks.lab.Report;
-import io.locker.benchmarks.lab.Spread;
 import io.locker.benchmarks.server.ServerComparisonTrial.Contestants;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param timing the rounds and the warm-up
  * @param javaOptions options for the JVMs of the processes
  */
-record ContentionTrial(List<Integer> threads, LoadTrial timing, List<String> javaOptions) {
+record ContentionTrial(List<Integer> threads, ThroughputTrial timing, List<String> javaOptions) {
     private static final int PROCESSES = 4;
 
     void run(Report report, Contestants field) throws IOException {
@@ -52,7 +52,7 @@ record ContentionTrial(List<Integer> threads, LoadTrial timing, List<String> jav
                     rates.add(holdsPerSecond(processes, each, timing.millis()));
                 }
                 report.keep(field.title() + " contention " + each + " threads " + contestant.title(), rates);
-                row.add(Spread.of(rates.stream().mapToDouble(Double::doubleValue))
+                row.add(MedianAndRange.of(rates.stream().mapToDouble(Double::doubleValue))
                         .rate());
             }
             return row;

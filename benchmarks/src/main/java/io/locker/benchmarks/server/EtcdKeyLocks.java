@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lease the client and its lease
  */
-record EtcdKeyLocks(EtcdLease lease) implements AsyncLocks {
+record EtcdKeyLocks(EtcdClientWithLease lease) implements AsyncLocks {
     private static final ByteSequence VALUE = bytes("1");
 
     static ByteSequence bytes(String text) {

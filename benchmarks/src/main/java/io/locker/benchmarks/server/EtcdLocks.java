@@ -7,10 +7,10 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** etcd's own lock service, at which others can wait. */
 final class EtcdLocks implements AsyncLocks {
-    private final EtcdLease lease;
+    private final EtcdClientWithLease lease;
     private final Map<String, ByteSequence> keys = new ConcurrentHashMap<>();
 
-    EtcdLocks(EtcdLease lease) {
+    EtcdLocks(EtcdClientWithLease lease) {
         this.lease = lease;
     }
 
@@ -39,7 +39,7 @@ final class EtcdLocks implements AsyncLocks {
     /** To etcd, all who come with one lease are one holder. */
     @Override
     public CriticalSection contendedSection(String name) throws Exception {
-        return new EtcdLocks(EtcdLease.grant(lease.client())).section(name);
+        return new EtcdLocks(EtcdClientWithLease.grant(lease.client())).section(name);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.locker.benchmarks.server;
 
 import io.locker.Locker;
+import io.locker.benchmarks.lab.BenchmarkClientFactory;
 import io.locker.benchmarks.lab.CriticalSection;
 import io.locker.benchmarks.lab.LockerCriticalSection;
-import io.locker.benchmarks.lab.Lockers;
 
 /**
  * Locker as people use it.
@@ -12,7 +12,7 @@ import io.locker.benchmarks.lab.Lockers;
  */
 record LockerLocks(Locker locker) implements ComparedLockClient {
     static LockerLocks open(String address) {
-        return new LockerLocks(Lockers.withoutKeptLocks(address));
+        return new LockerLocks(BenchmarkClientFactory.withoutKeptLocks(address));
     }
 
     @Override

@@ -27,7 +27,7 @@ public final class ServerComparisonTrial implements Trial {
     private final List<ComparedClientKind> contestants;
     private final List<Integer> nodes;
     private final List<String> parts;
-    private final LoadTrial load;
+    private final ThroughputTrial load;
     private final ContentionTrial contention;
     private final HandOverTrial handOver;
     private final FailoverTrial failover;
@@ -39,7 +39,7 @@ public final class ServerComparisonTrial implements Trial {
         contestants = ComparedClientKind.parse(settings.text("who", "locker,etcd,zookeeper"));
         nodes = numbers(settings.text("nodes", "1,3"));
         parts = List.of(settings.text("parts", "load,handover,failover").split(",", -1));
-        load = new LoadTrial(
+        load = new ThroughputTrial(
                 numbers(settings.text("outstanding", "1,64,1024")),
                 settings.number("rounds", 5),
                 settings.number("warmup", 10),

@@ -31,7 +31,7 @@ final class ActDirector implements AutoCloseable {
     private final StationLocker locker;
     private final Pace pace = new Pace();
     private final Locker locks;
-    private final List<PersonHandle> people = new CopyOnWriteArrayList<>();
+    private final List<PersonProcessHandle> people = new CopyOnWriteArrayList<>();
     /** Names of locks that no other demo has, so that several can use one backend. */
     private final String prefix = "locker-demo/" + UUID.randomUUID() + "/";
 
@@ -50,13 +50,14 @@ final class ActDirector implements AutoCloseable {
             names.add(Act.GUEST);
         }
         for (String name : names) {
-            people.add(PersonHandle.start(name, new PersonHandle.Station(log, locker, pace, this::canBeUsed), at));
+            people.add(PersonProcessHandle.start(
+                    name, new PersonProcessHandle.Station(log, locker, pace, this::canBeUsed), at));
         }
     }
 
     /** Performs an act. */
     void perform(Act act) throws InterruptedException {
-        for (PersonHandle person : people.subList(0, act.people().size())) {
+        for (PersonProcessHandle person : people.subList(0, act.people().size())) {
             await(person.ready());
         }
         locker.empty(act == Act.TOKEN || act == Act.MERGING);
@@ -78,7 +79,7 @@ final class ActDirector implements AutoCloseable {
 
     /** The one who sleeps is frozen before anybody else comes, so she holds up nobody in the backend. */
     private void withSleep(Act act) throws InterruptedException {
-        PersonHandle sleeper = people.get(0);
+        PersonProcessHandle sleeper = people.get(0);
         CompletableFuture<Void> asleep = sleeper.fallAsleep();
         CompletableFuture<Void> late = sleeper.perform(act, prefix + act, 1);
         await(asleep);
@@ -90,12 +91,12 @@ final class ActDirector implements AutoCloseable {
     /** The guest has the lock until all the others wait for it. */
     private void together(Act act) throws InterruptedException {
         String name = prefix + act;
-        PersonHandle guest = people.get(people.size() - 1);
+        PersonProcessHandle guest = people.get(people.size() - 1);
         CompletableFuture<Void> busy = guest.stay();
         CompletableFuture<Void> unused = guest.perform(Act.LEASE, name, 1);
         await(busy);
         List<CompletableFuture<Void>> all = new ArrayList<>();
-        for (PersonHandle person : people.subList(0, act.people().size())) {
+        for (PersonProcessHandle person : people.subList(0, act.people().size())) {
             all.add(person.perform(act, name, 3));
             awaitWaiters(name, all.size());
         }
@@ -145,7 +146,7 @@ final class ActDirector implements AutoCloseable {
     /** Kills all that was started; what they held ends with their leases. Any thread may do it, and more than once. */
     @Override
     public void close() {
-        people.forEach(PersonHandle::close);
+        people.forEach(PersonProcessHandle::close);
         locks.close();
     }
 }

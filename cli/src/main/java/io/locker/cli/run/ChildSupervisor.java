@@ -156,7 +156,7 @@ final class ChildSupervisor {
                 return ExitCode.OK;
             }
             try {
-                hold.attach(SuccessRecord.record(took), period.minus(took));
+                hold.attach(OncePerRecord.record(took), period.minus(took));
                 return ExitCode.OK;
             } catch (LockLostException e) {
                 Terminal.say("The lock was lost before the success was recorded. "

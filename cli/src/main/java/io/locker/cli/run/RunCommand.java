@@ -69,7 +69,7 @@ public final class RunCommand {
         if (period == null) {
             return false;
         }
-        Optional<Duration> age = SuccessRecord.age(hold.attached());
+        Optional<Duration> age = OncePerRecord.age(hold.attached());
         if (age.isEmpty() || age.get().compareTo(period) >= 0) {
             return false;
         }

@@ -1,6 +1,6 @@
 package io.locker.server.engine;
 
-import static io.locker.server.engine.ServerWorldKind.SERVER;
+import static io.locker.server.engine.SimulatedServerKind.SERVER;
 import static io.locker.testkit.sim.world.CheckedProperty.EXCLUSION;
 import static io.locker.testkit.sim.world.CheckedProperty.FENCE;
 import static io.locker.testkit.sim.world.CheckedProperty.FIFO;

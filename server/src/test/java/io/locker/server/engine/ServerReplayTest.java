@@ -10,6 +10,6 @@ final class ServerReplayTest {
 
     @Test
     void replaysASeed() throws IOException {
-        SimulationReplay.run((seed, bugs) -> new Simulation(ServerWorldKind.SERVER, seed, bugs));
+        SimulationReplay.run((seed, bugs) -> new Simulation(SimulatedServerKind.SERVER, seed, bugs));
     }
 }

@@ -1,6 +1,6 @@
 package io.locker.server.engine;
 
-import static io.locker.server.engine.ServerWorldKind.SERVER;
+import static io.locker.server.engine.SimulatedServerKind.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.DetectsKnownFault;

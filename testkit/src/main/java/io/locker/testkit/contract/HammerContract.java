@@ -9,7 +9,7 @@ import io.locker.testkit.check.FifoOrder;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ObservedHold;
 import io.locker.testkit.check.TokenOrder;
-import io.locker.testkit.process.TakerProcess;
+import io.locker.testkit.process.LockTakerProcess;
 import io.locker.testkit.resource.FencedFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,14 +38,14 @@ abstract class HammerContract extends ContractPart {
      */
     private static final int MOST_OVERTAKINGS = 65 * PROCESSES + FencingToken.STEP - 1;
 
-    private final List<TakerProcess> started = new ArrayList<>();
+    private final List<LockTakerProcess> started = new ArrayList<>();
 
     @TempDir
     private Path folder;
 
     @AfterEach
     void stopAll() {
-        started.forEach(TakerProcess::close);
+        started.forEach(LockTakerProcess::close);
     }
 
     @Test
@@ -73,7 +73,7 @@ abstract class HammerContract extends ContractPart {
     private void hammer(TestReporter reporter, Duration length, boolean byTicket) throws IOException {
         String address = fixture().address();
         for (int i = 0; i < PROCESSES; i++) {
-            started.add(TakerProcess.start(address, "p" + i, ContractFixture.LONG_LEASE));
+            started.add(LockTakerProcess.start(address, "p" + i, ContractFixture.LONG_LEASE));
         }
         started.forEach(process -> process.await("ready", Duration.ofSeconds(60)));
         warmUp();
@@ -82,7 +82,7 @@ abstract class HammerContract extends ContractPart {
                     .tell("hammer " + fixture().name() + " " + length.toMillis() + " " + THREADS + " " + resource()
                             + " " + records(i) + (byTicket ? " ticket" : ""));
         }
-        for (TakerProcess process : started) {
+        for (LockTakerProcess process : started) {
             process.await("hammered", length.plusSeconds(60));
             process.quit();
         }
@@ -100,7 +100,7 @@ abstract class HammerContract extends ContractPart {
         started.forEach(process -> process.ask("release " + warm(process), "released"));
     }
 
-    private String warm(TakerProcess process) {
+    private String warm(LockTakerProcess process) {
         return fixture().name() + "/warm-" + started.indexOf(process);
     }
 

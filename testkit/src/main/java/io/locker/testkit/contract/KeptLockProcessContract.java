@@ -9,7 +9,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.spi.Capability;
 import io.locker.testkit.Await;
-import io.locker.testkit.process.TakerProcess;
+import io.locker.testkit.process.LockTakerProcess;
 import io.locker.testkit.resource.MappedTokenRegister;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,13 +35,13 @@ abstract class KeptLockProcessContract extends ContractPart {
     @Tag("slow")
     void aKeeperThatWasFrozenHasNoValidHoldBesideItsSuccessor() throws Exception {
         assumeFalse(fixture().address().startsWith("file:"), "Frozen in a write, it would block the whole database.");
-        interruptOften(5, TakerProcess::freeze, TakerProcess::thaw);
+        interruptOften(5, LockTakerProcess::freeze, LockTakerProcess::thaw);
     }
 
     @Test
     @Tag("slow")
     void theSuccessorOfAKilledKeeperHasAGreaterToken() throws Exception {
-        try (TakerProcess keeper = keeper()) {
+        try (LockTakerProcess keeper = keeper()) {
             DistributedLock lock = lockOf(fixture().client("next"));
             MappedTokenRegister shared = letKeep(keeper, lock, folder.resolve("token"));
 
@@ -53,13 +53,13 @@ abstract class KeptLockProcessContract extends ContractPart {
         }
     }
 
-    private TakerProcess keeper() {
+    private LockTakerProcess keeper() {
         fixture().requires(Capability.FIFO, Capability.PUSH);
         fixture().leavesSomethingToClear();
-        return TakerProcess.startKeeping(fixture().address(), "keeper", SHORT_LEASE);
+        return LockTakerProcess.startKeeping(fixture().address(), "keeper", SHORT_LEASE);
     }
 
-    private static MappedTokenRegister letKeep(TakerProcess keeper, DistributedLock lock, Path file) {
+    private static MappedTokenRegister letKeep(LockTakerProcess keeper, DistributedLock lock, Path file) {
         MappedTokenRegister shared = new MappedTokenRegister(file);
         keeper.ask("loop " + lock.name().value() + " " + file, "looping");
         Await.until("the lock is kept", () -> lock.inspect().holders().stream().anyMatch(LockInfo.Holder::isKept));
@@ -67,9 +67,9 @@ abstract class KeptLockProcessContract extends ContractPart {
     }
 
     /** Each round has a lock of its own, because a client does not keep one that was just recalled. */
-    private void interruptOften(int rounds, Consumer<TakerProcess> before, Consumer<TakerProcess> whileHeld)
+    private void interruptOften(int rounds, Consumer<LockTakerProcess> before, Consumer<LockTakerProcess> whileHeld)
             throws InterruptedException {
-        try (TakerProcess keeper = keeper()) {
+        try (LockTakerProcess keeper = keeper()) {
             LockSubject.Client other = fixture().client("next");
             for (int round = 0; round < rounds; round++) {
                 DistributedLock lock = other.locker().lock(fixture().name() + "/" + round);

@@ -7,7 +7,7 @@ import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess;
-import io.locker.testkit.process.TakerProcess;
+import io.locker.testkit.process.LockTakerProcess;
 import io.locker.testkit.resource.FencedFile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,18 +19,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes: killed, frozen, and gone. */
 abstract class ProcessContract extends ContractPart {
-    private final List<TakerProcess> started = new ArrayList<>();
+    private final List<LockTakerProcess> started = new ArrayList<>();
 
     @TempDir
     private Path folder;
 
     @AfterEach
     void stopAll() {
-        started.forEach(TakerProcess::close);
+        started.forEach(LockTakerProcess::close);
     }
 
-    private TakerProcess process(String holder, Duration lease) {
-        TakerProcess process = TakerProcess.start(fixture().address(), holder, lease);
+    private LockTakerProcess process(String holder, Duration lease) {
+        LockTakerProcess process = LockTakerProcess.start(fixture().address(), holder, lease);
         started.add(process);
         process.await("ready");
         return process;
@@ -40,12 +40,12 @@ abstract class ProcessContract extends ContractPart {
         return folder.resolve("resource").toString();
     }
 
-    private void hold(TakerProcess process) {
+    private void hold(LockTakerProcess process) {
         process.ask(
                 "acquire " + fixture().name() + " 20000", "held " + fixture().name());
     }
 
-    private void queueUp(TakerProcess process) {
+    private void queueUp(LockTakerProcess process) {
         process.ask(
                 "acquire " + fixture().name() + " 60000", "waiting " + fixture().name());
         LockSubject.Client looks = fixture().client("looks");
@@ -55,8 +55,8 @@ abstract class ProcessContract extends ContractPart {
 
     @Test
     void twoProcessesTakeTurns() {
-        TakerProcess one = process("one", ContractFixture.LONG_LEASE);
-        TakerProcess other = process("other", ContractFixture.LONG_LEASE);
+        LockTakerProcess one = process("one", ContractFixture.LONG_LEASE);
+        LockTakerProcess other = process("other", ContractFixture.LONG_LEASE);
         hold(one);
 
         other.ask("attempt " + fixture().name(), "taken");
@@ -73,8 +73,8 @@ abstract class ProcessContract extends ContractPart {
     @DetectsKnownFault({"U17", "C9"})
     @RunsOnEveryBackend
     void aKilledHolderIsReplacedSoon() {
-        TakerProcess victim = process("victim", SHORT_LEASE.multipliedBy(3));
-        TakerProcess next = process("next", ContractFixture.LONG_LEASE);
+        LockTakerProcess victim = process("victim", SHORT_LEASE.multipliedBy(3));
+        LockTakerProcess next = process("next", ContractFixture.LONG_LEASE);
         hold(victim);
         queueUp(next);
         fixture().leavesSomethingToClear();
@@ -100,11 +100,11 @@ abstract class ProcessContract extends ContractPart {
     @Test
     @DetectsKnownFault({"C3", "U12"})
     void killedWaitersDoNotHoldUpTheLiving() {
-        TakerProcess holder = process("holder", ContractFixture.LONG_LEASE);
+        LockTakerProcess holder = process("holder", ContractFixture.LONG_LEASE);
         hold(holder);
-        TakerProcess dead = process("dead", SHORT_LEASE);
+        LockTakerProcess dead = process("dead", SHORT_LEASE);
         queueUp(dead);
-        TakerProcess living = process("living", ContractFixture.LONG_LEASE);
+        LockTakerProcess living = process("living", ContractFixture.LONG_LEASE);
         living.ask(
                 "acquire " + fixture().name() + " 60000", "waiting " + fixture().name());
         LockSubject.Client looks = fixture().client("looks");
@@ -124,8 +124,8 @@ abstract class ProcessContract extends ContractPart {
     @DetectsKnownFault({"A2", "A9", "A10", "U1", "U5"})
     @RunsOnEveryBackend
     void aFrozenHolderIsToldAndItsWriteIsRefused() {
-        TakerProcess frozen = process("frozen", SHORT_LEASE);
-        TakerProcess next = process("next", ContractFixture.LONG_LEASE);
+        LockTakerProcess frozen = process("frozen", SHORT_LEASE);
+        LockTakerProcess next = process("next", ContractFixture.LONG_LEASE);
         hold(frozen);
         frozen.ask("write " + fixture().name() + " " + resource(), "accepted");
         queueUp(next);
@@ -153,7 +153,7 @@ abstract class ProcessContract extends ContractPart {
     @Test
     @DetectsKnownFault("C4")
     void aShortFreezeLosesNothing() {
-        TakerProcess frozen = process("frozen", ContractFixture.LONG_LEASE);
+        LockTakerProcess frozen = process("frozen", ContractFixture.LONG_LEASE);
         hold(frozen);
 
         frozen.freeze();
@@ -172,7 +172,7 @@ abstract class ProcessContract extends ContractPart {
         fixture().leavesSomethingToClear();
         long before = 0;
         for (int round = 0; round < 3; round++) {
-            TakerProcess process = process("round-" + round, SHORT_LEASE);
+            LockTakerProcess process = process("round-" + round, SHORT_LEASE);
             hold(process);
             long token = process.await("held " + fixture().name()).token();
             assertThat(token).isGreaterThan(before);
@@ -184,8 +184,8 @@ abstract class ProcessContract extends ContractPart {
     @Test
     @DetectsKnownFault({"H2", "C6"})
     void processesThatEndInOrderLeaveNothing() {
-        TakerProcess one = process("one", ContractFixture.LONG_LEASE);
-        TakerProcess other = process("other", ContractFixture.LONG_LEASE);
+        LockTakerProcess one = process("one", ContractFixture.LONG_LEASE);
+        LockTakerProcess other = process("other", ContractFixture.LONG_LEASE);
         hold(one);
         queueUp(other);
 

@@ -15,7 +15,7 @@ import java.util.Set;
  * @param world the kind of world it lives in
  * @param finders the checkers that may notice it first
  */
-public record PlantedBugSearch(PlantedBug bug, WorldKind world, Set<CheckedProperty> finders) {
+public record PlantedBugSearch(PlantedBug bug, SimulatedBackendKind world, Set<CheckedProperty> finders) {
     private static final int MOST_SEEDS = 2_000;
 
     /**
@@ -28,7 +28,7 @@ public record PlantedBugSearch(PlantedBug bug, WorldKind world, Set<CheckedPrope
      * @return the search
      */
     public static PlantedBugSearch of(
-            PlantedBug bug, WorldKind world, CheckedProperty first, CheckedProperty... others) {
+            PlantedBug bug, SimulatedBackendKind world, CheckedProperty first, CheckedProperty... others) {
         return new PlantedBugSearch(bug, world, EnumSet.of(first, others));
     }
 

@@ -1,6 +1,6 @@
 package io.locker.testkit.sim;
 
-import io.locker.testkit.sim.log.ParticipantWorld;
+import io.locker.testkit.sim.log.LogWorld;
 import io.locker.testkit.sim.store.StoreWorld;
 import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.SimulatedWorld;
@@ -24,7 +24,7 @@ public final class Simulation {
     private static final int LAST_LINES = 40;
 
     /** The kinds of worlds that need no server. */
-    public enum Kind implements WorldKind {
+    public enum Kind implements SimulatedBackendKind {
         /** A store that compares and sets. */
         STORE,
         /** A log that every process follows. */
@@ -52,7 +52,7 @@ public final class Simulation {
 
         @Override
         public SimulatedWorld open(long seed, Set<PlantedBug> bugs, boolean keepsText) {
-            return this == HOST ? new ParticipantWorld(seed, bugs, keepsText) : new StoreWorld(seed, bugs, keepsText);
+            return this == HOST ? new LogWorld(seed, bugs, keepsText) : new StoreWorld(seed, bugs, keepsText);
         }
     }
 
@@ -91,7 +91,7 @@ public final class Simulation {
         }
     }
 
-    private final WorldKind kind;
+    private final SimulatedBackendKind kind;
     private final long seed;
     private final Set<PlantedBug> bugs;
 
@@ -111,13 +111,13 @@ public final class Simulation {
      * @param seed the seed
      * @param bugs what is wrong in it on purpose
      */
-    public Simulation(WorldKind kind, long seed, Set<PlantedBug> bugs) {
+    public Simulation(SimulatedBackendKind kind, long seed, Set<PlantedBug> bugs) {
         this.kind = kind;
         this.seed = seed;
         this.bugs = bugs;
     }
 
-    WorldKind kind() {
+    SimulatedBackendKind kind() {
         return kind;
     }
 

@@ -44,7 +44,7 @@ final class FileSessionStore implements StoreSessions {
     private final FileErrors errors;
     private final FileWakeUps watch;
     private final Path lockFile;
-    private final HeartbeatObserver observer;
+    private final StalledHeartbeatDetector observer;
 
     /** Sessions of this client, and what they keep locked. */
     private final Map<String, LockedByte> own = new ConcurrentHashMap<>();
@@ -55,7 +55,7 @@ final class FileSessionStore implements StoreSessions {
         this.errors = database.errors();
         this.watch = watch;
         this.lockFile = lockFile;
-        this.observer = new HeartbeatObserver(time);
+        this.observer = new StalledHeartbeatDetector(time);
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.locker.spi.StoreSessions.NewSession;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.WakeRecorder;
-import io.locker.testkit.process.TakerProcess;
+import io.locker.testkit.process.LockTakerProcess;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -106,11 +106,11 @@ final class PostgresSessionTest {
     void aKilledHolderIsReplacedWithinFiveSecondsAtTheDefaultLease() {
         Duration lease = LockerOptions.defaults().lease();
         List<Long> millis = new ArrayList<>();
-        try (TakerProcess next = TakerProcess.start(testSchema.address(), "next", lease)) {
+        try (LockTakerProcess next = LockTakerProcess.start(testSchema.address(), "next", lease)) {
             next.await("ready", LONG);
             for (int round = 0; round < 3; round++) {
                 String name = "orders/" + round;
-                try (TakerProcess victim = TakerProcess.start(testSchema.address(), "victim", lease)) {
+                try (LockTakerProcess victim = LockTakerProcess.start(testSchema.address(), "victim", lease)) {
                     victim.await("ready", LONG);
                     victim.ask("acquire " + name + " 20000", "held " + name);
                     next.ask("acquire " + name + " 60000", "waiting " + name);

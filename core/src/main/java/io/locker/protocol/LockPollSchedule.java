@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** What the claims of one lock client make it look for in the store: who is in their way, and when to look again. */
-final class StorePollPlan {
+final class LockPollSchedule {
     private final StoreLockSettings.PollIntervals pace;
     private final ClaimIndex<StoreClaim> claims;
     private final Set<String> sessions;
@@ -21,7 +21,7 @@ final class StorePollPlan {
      * @param claims the claims
      * @param sessions the own sessions that live
      */
-    StorePollPlan(StoreLockSettings.PollIntervals pace, ClaimIndex<StoreClaim> claims, Set<String> sessions) {
+    LockPollSchedule(StoreLockSettings.PollIntervals pace, ClaimIndex<StoreClaim> claims, Set<String> sessions) {
         this.pace = pace;
         this.claims = claims;
         this.sessions = sessions;

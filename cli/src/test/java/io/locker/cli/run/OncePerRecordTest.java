@@ -8,21 +8,21 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-final class SuccessRecordTest {
+final class OncePerRecordTest {
 
     @Nested
     class TheAgeOfASuccess {
 
         @Test
         void isCountedFromTheStartOfTheCommand() {
-            String record = SuccessRecord.record(Duration.ofSeconds(7));
+            String record = OncePerRecord.record(Duration.ofSeconds(7));
             Optional<AttachedValue> value = Optional.of(new AttachedValue(record, Duration.ofSeconds(2)));
-            assertThat(SuccessRecord.age(value)).contains(Duration.ofSeconds(9));
+            assertThat(OncePerRecord.age(value)).contains(Duration.ofSeconds(9));
         }
 
         @Test
         void isUnknownWithoutARecord() {
-            assertThat(SuccessRecord.age(Optional.empty())).isEmpty();
+            assertThat(OncePerRecord.age(Optional.empty())).isEmpty();
         }
 
         @Test
@@ -33,7 +33,7 @@ final class SuccessRecordTest {
                 "locker run succeeded, started x ms before this",
                 "locker run succeeded, started  ms before this"
             }) {
-                assertThat(SuccessRecord.age(Optional.of(new AttachedValue(text, Duration.ZERO))))
+                assertThat(OncePerRecord.age(Optional.of(new AttachedValue(text, Duration.ZERO))))
                         .as(text)
                         .isEmpty();
             }

@@ -4,9 +4,9 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 
 /** Clients for benchmarks that measure a backend. */
-public final class Lockers {
+public final class BenchmarkClientFactory {
 
-    private Lockers() {}
+    private BenchmarkClientFactory() {}
 
     /** Opens a client that asks the backend for each acquire and each release. */
     public static Locker withoutKeptLocks(String address) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What is wrong on purpose, done to what goes in and out of a host: the host itself has no bugs. */
-final class ParticipantBugs {
+final class LogClientBugs {
     private static final int FIRST_NUMBER = 1_000_000;
     private static final long PRIME = 0x100000001b3L;
 
@@ -26,7 +26,7 @@ final class ParticipantBugs {
     private long renumbered;
     private long rejoinedAt = Long.MAX_VALUE;
 
-    ParticipantBugs(Set<PlantedBug> bugs, SeededRandom dice) {
+    LogClientBugs(Set<PlantedBug> bugs, SeededRandom dice) {
         this.bugs = bugs;
         this.dice = dice;
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A backend in which one state machine has all claims of the client, whatever their locks: takes operations to it and
  * updates from it, and wakes it when something is due.
  */
-abstract class StateMachineAdapter implements BackendAdapter, ClaimDriver {
+abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     private final ClientContext client;
     private final TimeSource time;
     private final CombiningMutex guard = new CombiningMutex(this::handOn);
@@ -28,7 +28,7 @@ abstract class StateMachineAdapter implements BackendAdapter, ClaimDriver {
     private TimeSource.@Nullable Timer timer;
     private long timerAt;
 
-    StateMachineAdapter(ClientContext client) {
+    LockTableAdapter(ClientContext client) {
         this.client = client;
         time = client.time();
     }

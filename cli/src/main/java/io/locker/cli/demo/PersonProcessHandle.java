@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The process of a person, seen from outside: what it says becomes events, what it asks is answered by the locker, and
  * it can be frozen while the locker stands open.
  */
-final class PersonHandle implements AutoCloseable {
+final class PersonProcessHandle implements AutoCloseable {
     private static final Duration LEASE = Duration.ofSeconds(10);
     /** Of one who is frozen as soon as he has the lock: the others wait for its end. */
     private static final Duration OF_SLEEPER = Duration.ofSeconds(1);
@@ -52,16 +52,16 @@ final class PersonHandle implements AutoCloseable {
         boolean succeeds() throws InterruptedException;
     }
 
-    private PersonHandle(String name, Station station, Process process) {
+    private PersonProcessHandle(String name, Station station, Process process) {
         this.name = name;
         this.station = station;
         this.process = process;
         ready = current.done;
     }
 
-    static PersonHandle start(String name, Station station, String at) throws IOException {
-        PersonHandle person =
-                new PersonHandle(name, station, PersonProcessLauncher.start(at, List.of("demo-person", name)));
+    static PersonProcessHandle start(String name, Station station, String at) throws IOException {
+        PersonProcessHandle person =
+                new PersonProcessHandle(name, station, PersonProcessLauncher.start(at, List.of("demo-person", name)));
         Thread thread = new Thread(person::listen, "demo-" + name);
         thread.setDaemon(true);
         thread.start();

@@ -7,8 +7,8 @@ import io.lettuce.core.MaintNotificationsConfig;
  * Keeps Lettuce 7 from asking the server for maintenance notifications, on which it would move a connection by itself.
  * Lettuce 6 does not ask, and lacks the class of this option.
  */
-final class MaintenanceNotifications {
-    private MaintenanceNotifications() {}
+final class MaintenanceNotificationDisabler {
+    private MaintenanceNotificationDisabler() {}
 
     static void disable(ClientOptions.Builder options) {
         try {

@@ -9,10 +9,10 @@ import java.util.Arrays;
  * @param threads how many threads in each
  * @param locks how many locks: one for all, or one for each thread of the one process
  */
-record ContestSize(int processes, int threads, int locks) {
+record ProcessAndThreadCount(int processes, int threads, int locks) {
 
     /** Reads {@code 4x4}: processes and threads on one lock; {@code 1x16x16}: with so many locks. */
-    static ContestSize parse(String text) {
+    static ProcessAndThreadCount parse(String text) {
         if (!text.matches("[1-9][0-9]?x[1-9][0-9]?(x[1-9][0-9]?)?")) {
             throw new IllegalArgumentException(
                     "A shape is a number of processes, one of threads and perhaps one of locks, such as 4x4 or 1x16x16."
@@ -20,7 +20,8 @@ record ContestSize(int processes, int threads, int locks) {
         }
         int[] numbers =
                 Arrays.stream(text.split("x", -1)).mapToInt(Integer::parseInt).toArray();
-        ContestSize shape = new ContestSize(numbers[0], numbers[1], numbers.length > 2 ? numbers[2] : 1);
+        ProcessAndThreadCount shape =
+                new ProcessAndThreadCount(numbers[0], numbers[1], numbers.length > 2 ? numbers[2] : 1);
         if (shape.locks > 1 && (shape.processes > 1 || shape.locks != shape.threads)) {
             throw new IllegalArgumentException("Several locks are for one process with as many threads. shape=" + text);
         }

@@ -14,7 +14,7 @@ import io.locker.testkit.sim.world.Violation;
 import java.util.Set;
 
 /** A world of processes that follow one log, each with the participant that runs in production. */
-public final class ParticipantWorld extends TableWorld {
+public final class LogWorld extends TableWorld {
     private final SimSharedLog journal;
     private final TableWorldFaultInjector faults;
 
@@ -25,7 +25,7 @@ public final class ParticipantWorld extends TableWorld {
      * @param bugs what is wrong in it on purpose
      * @param keepsText whether its trace is kept as text
      */
-    public ParticipantWorld(long seed, Set<PlantedBug> bugs, boolean keepsText) {
+    public LogWorld(long seed, Set<PlantedBug> bugs, boolean keepsText) {
         super(seed, bugs, keepsText);
         boolean lifts = !bugs.contains(PlantedBug.LIFT_FORGOTTEN);
         journal = new SimSharedLog(new LogEntryChecker(holds()::broken), trace(), this::micros, lifts);
@@ -34,7 +34,7 @@ public final class ParticipantWorld extends TableWorld {
 
     @Override
     TableClientProcess newProcess(int number, SimProcess participant, NetworkLink link) {
-        return new ParticipantProcess(this, number, participant, link);
+        return new LogClientProcess(this, number, participant, link);
     }
 
     @Override
@@ -60,7 +60,7 @@ public final class ParticipantWorld extends TableWorld {
     /** All deliveries end. */
     @Override
     void restart() {
-        processes().forEach(process -> ((ParticipantProcess) process).disconnect());
+        processes().forEach(process -> ((LogClientProcess) process).disconnect());
     }
 
     /** The log loses its latest entries. */
@@ -78,9 +78,9 @@ public final class ParticipantWorld extends TableWorld {
 
     /** The log takes an entry, and sends it to all who follow. */
     long append(String text) {
-        String taken = has(PlantedBug.EXPIRY_UNCHECKED) ? ParticipantBugs.taken(text, journal.table()) : text;
+        String taken = has(PlantedBug.EXPIRY_UNCHECKED) ? LogClientBugs.taken(text, journal.table()) : text;
         long index = journal.append(taken);
-        processes().forEach(process -> ((ParticipantProcess) process).grown());
+        processes().forEach(process -> ((LogClientProcess) process).grown());
         return index;
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A {@link LockTaker} that runs as a process of its own, to be spoken to, frozen and killed. */
-public final class TakerProcess implements AutoCloseable {
+public final class LockTakerProcess implements AutoCloseable {
     private final String holder;
     private final Process process;
     private final Writer commands;
@@ -38,7 +38,7 @@ public final class TakerProcess implements AutoCloseable {
         }
     }
 
-    private TakerProcess(String holder, Process process) {
+    private LockTakerProcess(String holder, Process process) {
         this.holder = holder;
         this.process = process;
         this.commands = process.outputWriter(StandardCharsets.UTF_8);
@@ -55,7 +55,7 @@ public final class TakerProcess implements AutoCloseable {
      * @param lease its lease
      * @return the process, which may not be ready yet
      */
-    public static TakerProcess start(String address, String holder, Duration lease) {
+    public static LockTakerProcess start(String address, String holder, Duration lease) {
         return start(address, holder, lease, false);
     }
 
@@ -67,11 +67,11 @@ public final class TakerProcess implements AutoCloseable {
      * @param lease the lease of its holds
      * @return the process, which may not be ready yet
      */
-    public static TakerProcess startKeeping(String address, String holder, Duration lease) {
+    public static LockTakerProcess startKeeping(String address, String holder, Duration lease) {
         return start(address, holder, lease, true);
     }
 
-    private static TakerProcess start(String address, String holder, Duration lease, boolean keepsLocks) {
+    private static LockTakerProcess start(String address, String holder, Duration lease, boolean keepsLocks) {
         ProcessBuilder builder = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx96m",
@@ -86,7 +86,7 @@ public final class TakerProcess implements AutoCloseable {
                 Boolean.toString(keepsLocks));
         builder.redirectErrorStream(true);
         try {
-            return new TakerProcess(holder, builder.start());
+            return new LockTakerProcess(holder, builder.start());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

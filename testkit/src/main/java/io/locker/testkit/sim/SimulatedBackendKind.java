@@ -5,7 +5,7 @@ import io.locker.testkit.sim.world.SimulatedWorld;
 import java.util.Set;
 
 /** What clients agree through in a simulated world. */
-public interface WorldKind {
+public interface SimulatedBackendKind {
 
     /**
      * Returns what it is called.

@@ -11,7 +11,7 @@ import java.util.Map;
  * <p>Nobody's wall clock takes part, and the clocks of two processes are never compared. What is not known is forgotten
  * first, which makes somebody's death be noticed later, never earlier. For all threads.
  */
-final class HeartbeatObserver {
+final class StalledHeartbeatDetector {
     private static final int REMEMBERED = 10_000;
 
     private final TimeSource time;
@@ -24,7 +24,7 @@ final class HeartbeatObserver {
         }
     };
 
-    HeartbeatObserver(TimeSource time) {
+    StalledHeartbeatDetector(TimeSource time) {
         this.time = time;
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * Measures on this process's monotonic clock how long the heartbeats of sessions stand still. It counts from when it
  * first saw a heartbeat, which is after its owner sent it; so the owner's lease is over before the watch says so.
  */
-final class HeartbeatWatch {
+final class StalledHeartbeatDetector {
     private final TimeSource time;
     private final Map<String, Map<Heartbeat, Long>> firstSeenByAccount = new ConcurrentHashMap<>();
 
@@ -29,7 +29,7 @@ final class HeartbeatWatch {
         }
     }
 
-    HeartbeatWatch(TimeSource time) {
+    StalledHeartbeatDetector(TimeSource time) {
         this.time = time;
     }
 

@@ -2,7 +2,7 @@ package io.locker.benchmarks;
 
 import io.locker.Locker;
 import io.locker.api.Hold;
-import io.locker.benchmarks.lab.Lockers;
+import io.locker.benchmarks.lab.BenchmarkClientFactory;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;
 import io.locker.benchmarks.lab.Settings;
@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
  * Acquires, releases and hand-overs on a log, against the way of a bare message through the same server. All take turns
  * in short rounds, so that what disturbs one disturbs all.
  */
-final class LogTrial implements Trial {
+final class LogOverheadTrial implements Trial {
     private static final String LOCK = "orders/42";
 
     private final ServerSetup place;
@@ -51,7 +51,7 @@ final class LogTrial implements Trial {
         long run() throws Exception;
     }
 
-    private LogTrial(Settings settings, ServerSetup place) {
+    private LogOverheadTrial(Settings settings, ServerSetup place) {
         this.place = place;
         rounds = settings.number("rounds", 20);
         warmup = settings.number("warmup", 10);
@@ -60,13 +60,13 @@ final class LogTrial implements Trial {
     }
 
     /** On a stream of RabbitMQ. */
-    static LogTrial ofStream(Settings settings) {
-        return new LogTrial(settings, new ServerSetup(RabbitLaunchConfig.PLAIN, "", RabbitStreamBaseline::at));
+    static LogOverheadTrial ofStream(Settings settings) {
+        return new LogOverheadTrial(settings, new ServerSetup(RabbitLaunchConfig.PLAIN, "", RabbitStreamBaseline::at));
     }
 
     /** On a topic of Kafka. */
-    static LogTrial ofTopic(Settings settings) {
-        return new LogTrial(
+    static LogOverheadTrial ofTopic(Settings settings) {
+        return new LogOverheadTrial(
                 settings,
                 new ServerSetup(KafkaLaunchConfig.PLAIN, "/locker?replication=1&partitions=1", KafkaTopicBaseline::at));
     }
@@ -75,8 +75,8 @@ final class LogTrial implements Trial {
     public void run(Report report) throws Exception {
         try (TestServer server = TestServers.own(place.kind);
                 LogBaseline bare = place.bare.at(server.url());
-                Locker one = Lockers.withoutKeptLocks(server.url() + place.suffix);
-                Locker other = Lockers.withoutKeptLocks(server.url() + place.suffix)) {
+                Locker one = BenchmarkClientFactory.withoutKeptLocks(server.url() + place.suffix);
+                Locker other = BenchmarkClientFactory.withoutKeptLocks(server.url() + place.suffix)) {
             report.note("Broker: " + TestServers.table());
             report.note(rounds + " rounds of " + cycles + " cycles each, after " + warmup + " rounds of warm-up.");
             for (int round = -warmup; round < rounds; round++) {

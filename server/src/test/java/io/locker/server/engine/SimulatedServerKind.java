@@ -1,13 +1,13 @@
 package io.locker.server.engine;
 
-import io.locker.testkit.sim.WorldKind;
+import io.locker.testkit.sim.SimulatedBackendKind;
 import io.locker.testkit.sim.log.ServiceWorld;
 import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.SimulatedWorld;
 import java.util.Set;
 
 /** Worlds in which clients ask the lock server. */
-enum ServerWorldKind implements WorldKind {
+enum SimulatedServerKind implements SimulatedBackendKind {
     /** One to three nodes of the server that runs in production, on a simulated log. */
     SERVER;
 

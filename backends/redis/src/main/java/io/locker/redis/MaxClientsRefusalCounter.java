@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Counts the connections that servers refuse because of {@code maxclients}. Redis says so unasked and hangs up; when
  * that is quick, Lettuce reports only a closed connection.
  */
-final class ClientLimitDetector implements NettyCustomizer {
+final class MaxClientsRefusalCounter implements NettyCustomizer {
     private static final byte[] REFUSAL = RedisKeys.bytes("-" + RedisErrors.TOO_MANY_CLIENTS);
 
     private final Map<SocketAddress, Long> refusals = new ConcurrentHashMap<>();

@@ -14,24 +14,24 @@ import java.util.concurrent.TimeUnit;
  * @param client the client
  * @param id the lease
  */
-record EtcdLease(Client client, long id) implements AutoCloseable {
+record EtcdClientWithLease(Client client, long id) implements AutoCloseable {
     private static final long LEASE_SECONDS = 30;
     private static final int PATIENCE_SECONDS = 10;
 
-    static EtcdLease open(String address) throws Exception {
+    static EtcdClientWithLease open(String address) throws Exception {
         List<URI> nodes = Arrays.stream(address.split(",", -1))
                 .map(node -> URI.create("http://" + node))
                 .toList();
         return grant(Client.builder().endpoints(nodes).build());
     }
 
-    static EtcdLease grant(Client client) throws Exception {
+    static EtcdClientWithLease grant(Client client) throws Exception {
         long id = client.getLeaseClient()
                 .grant(LEASE_SECONDS)
                 .get(PATIENCE_SECONDS, TimeUnit.SECONDS)
                 .getID();
         var unused = client.getLeaseClient().keepAlive(id, new Nobody());
-        return new EtcdLease(client, id);
+        return new EtcdClientWithLease(client, id);
     }
 
     @Override

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * A connection to Locker's server without the client on top: what the wire and the server allow. It does not survive
  * the end of the connection.
  */
-final class LockerProtocolLocks implements AsyncLocks, ServiceConnector.ServiceListener {
+final class RawGrpcLocks implements AsyncLocks, ServiceConnector.ServiceListener {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final long LEASE_MICROS = 60_000_000;
     private static final int BEAT_SECONDS = 10;
@@ -55,15 +55,14 @@ final class LockerProtocolLocks implements AsyncLocks, ServiceConnector.ServiceL
     private long claimNumber;
     private boolean hearing;
 
-    private LockerProtocolLocks(ServiceConnector service) {
+    private RawGrpcLocks(ServiceConnector service) {
         this.service = service;
         connection = service.connect(this);
     }
 
-    static LockerProtocolLocks open(String address) throws Exception {
+    static RawGrpcLocks open(String address) throws Exception {
         OpenRequest request = new OpenRequest(BackendUri.parse("locker://" + address), TIMEOUT, TimeSource.system());
-        LockerProtocolLocks made =
-                new LockerProtocolLocks((ServiceConnector) new RemoteBackendProvider().open(request));
+        RawGrpcLocks made = new RawGrpcLocks((ServiceConnector) new RemoteBackendProvider().open(request));
         CompletableFuture<@Nullable Throwable> opened = new CompletableFuture<>();
         made.call(
                 opened::complete,

@@ -11,11 +11,11 @@ import java.util.Optional;
  * success is to be as old as its start, so the record says how long the command took, by the monotonic clock of the
  * machine where it ran.
  */
-final class SuccessRecord {
+final class OncePerRecord {
     private static final String BEFORE = "locker run succeeded, started ";
     private static final String AFTER = " ms before this";
 
-    private SuccessRecord() {}
+    private OncePerRecord() {}
 
     /**
      * Writes a record.

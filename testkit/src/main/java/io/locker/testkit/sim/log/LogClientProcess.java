@@ -24,20 +24,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One process that follows the log: the participant that runs in production, its sessions, and its callers. */
-final class ParticipantProcess extends TableClientProcess {
-    private final ParticipantWorld world;
+final class LogClientProcess extends TableClientProcess {
+    private final LogWorld world;
     private final SimProcess host;
     private final NetworkLink link;
-    private final ParticipantBugs bugs;
+    private final LogClientBugs bugs;
     private final LogParticipant machine;
     private @Nullable Delivery delivery;
 
-    ParticipantProcess(ParticipantWorld world, int number, SimProcess host, NetworkLink link) {
+    LogClientProcess(LogWorld world, int number, SimProcess host, NetworkLink link) {
         super(world, number, host, link);
         this.world = world;
         this.host = host;
         this.link = link;
-        bugs = new ParticipantBugs(world.scenario().bugs(), dice.split());
+        bugs = new LogClientBugs(world.scenario().bugs(), dice.split());
         ParticipantSettings settings = ParticipantSettings.of("p" + number)
                 .withSnapshotEvery(world.scenario().size().snapshotEvery());
         machine = new LogParticipant(settings, host.clock().now());

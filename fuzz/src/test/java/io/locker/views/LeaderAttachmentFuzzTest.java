@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What anybody may have attached to the lock of an election. */
-class ElectionNoteFuzzTest {
+class LeaderAttachmentFuzzTest {
     static Stream<byte[]> notes() {
         return Stream.of(
                         "election/1 value 1838548192777216000\nhttp://10.0.0.7:8080",

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.logging.LogManager;
 
 /** One node with many locks, sessions and waiting claims; its clients are in this process, and it is in another. */
-public final class CrowdTrial implements Trial {
+public final class NodeCapacityTrial implements Trial {
     private final List<String> parts;
     private final List<String> options;
     private final Path directory;
@@ -19,7 +19,7 @@ public final class CrowdTrial implements Trial {
     private final WaitQueueMeasurement waiters;
 
     /** Reads the settings. */
-    public CrowdTrial(Settings settings) {
+    public NodeCapacityTrial(Settings settings) {
         parts = List.of(settings.text("parts", "locks,waiters").split(",", -1));
         options = new ArrayList<>(List.of("-Xmx" + settings.text("heap", "3g")));
         String more = settings.text("server-options", "");

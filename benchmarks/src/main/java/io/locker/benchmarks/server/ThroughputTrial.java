@@ -1,7 +1,7 @@
 package io.locker.benchmarks.server;
 
+import io.locker.benchmarks.lab.MedianAndRange;
 import io.locker.benchmarks.lab.Report;
-import io.locker.benchmarks.lab.Spread;
 import io.locker.benchmarks.lab.SystemDescription;
 import io.locker.benchmarks.server.ServerComparisonTrial.Contestants;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.function.ToLongFunction;
  * @param warmup for how many seconds each does the same before
  * @param millis how long a turn is
  */
-record LoadTrial(List<Integer> shapes, int rounds, int warmup, int millis) {
+record ThroughputTrial(List<Integer> shapes, int rounds, int warmup, int millis) {
     private static final List<String> HEAD =
             List.of("who", "cycles/s (least to most)", "acquire p50 / p99 us", "cycle p50 / p99 us");
 
@@ -62,7 +62,8 @@ record LoadTrial(List<Integer> shapes, int rounds, int warmup, int millis) {
     private static List<String> row(ComparedClientKind contestant, List<RoundResult> turns) {
         return List.of(
                 contestant.title(),
-                Spread.of(turns.stream().mapToDouble(RoundResult::eachSecond)).rate(),
+                MedianAndRange.of(turns.stream().mapToDouble(RoundResult::eachSecond))
+                        .rate(),
                 latency(turns, turn -> turn.acquire().p50()) + " / "
                         + latency(turns, turn -> turn.acquire().p99()),
                 latency(turns, turn -> turn.cycle().p50()) + " / "
@@ -71,7 +72,8 @@ record LoadTrial(List<Integer> shapes, int rounds, int warmup, int millis) {
 
     /** In the round in the middle. */
     private static String latency(List<RoundResult> turns, ToLongFunction<RoundResult> part) {
-        return Report.micros((long)
-                Spread.of(turns.stream().mapToLong(part).asDoubleStream()).median());
+        return Report.micros(
+                (long) MedianAndRange.of(turns.stream().mapToLong(part).asDoubleStream())
+                        .median());
     }
 }
