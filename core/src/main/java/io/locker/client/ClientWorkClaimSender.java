@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Claims with work, by the operations that all claims of a client are made of. */
 final class ClientWorkClaimSender implements WorkClaimSender {
-    private static final String PURPOSE = "merging";
 
     private final LockClient client;
 
@@ -41,12 +40,12 @@ final class ClientWorkClaimSender implements WorkClaimSender {
     }
 
     @Override
-    public WorkClaim claim(LockName name, String work) {
+    public WorkClaim claim(LockName name, String work, String purpose) {
         client.refuseIfClosed(" name=" + name.value());
         BackendAdapter adapter = client.adapterOf(name);
         SessionDriver session = client.sessions().open(adapter, client.lease());
         ClaimId id = new ClaimId(session.id(), session.nextClaim());
-        ClaimOrigin origin = new ClaimOrigin(client.holder(), PURPOSE, "");
+        ClaimOrigin origin = new ClaimOrigin(client.holder(), purpose, "");
         Claim claim = new Claim(id, Demand.exclusive(), origin, work, List.of());
         SentClaim sent = new SentClaim(name);
         LockOperation operation = new LockOperation.Acquire(claim, LockOperation.WaitMode.QUEUE);

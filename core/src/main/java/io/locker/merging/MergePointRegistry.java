@@ -105,8 +105,9 @@ public final class MergePointRegistry {
             endWith(
                     answer,
                     limit,
-                    () -> answer.completeExceptionally(
-                            new LockTimeoutException(queue.seen(), "awaited=the result of a computation")));
+                    () -> answer.completeExceptionally(new LockTimeoutException(
+                            queue.seen(),
+                            "awaited=the result of a computation" + (queue.hasTurn() ? " heldBy=this process" : ""))));
         }
         AtomicBoolean left = new AtomicBoolean();
         Runnable leave = () -> {

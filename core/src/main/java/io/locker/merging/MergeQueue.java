@@ -127,7 +127,8 @@ final class MergeQueue {
     private void goWith(List<Submission> next) {
         WorkClaim claim;
         try {
-            claim = claims.claim(name, WorkFormat.encode(parcel(next)));
+            claim = claims.claim(
+                    name, WorkFormat.encode(parcel(next)), next.get(0).work().purpose());
         } catch (RuntimeException e) {
             tryAgain(next, e, false);
             return;
@@ -358,7 +359,10 @@ final class MergeQueue {
                             + name.value() + " operation=" + submission.id(),
                     why);
         }
-        submission.answer().completeExceptionally(why == null ? new LockTimeoutException(seen) : why);
+        submission
+                .answer()
+                .completeExceptionally(
+                        why == null ? new LockTimeoutException(seen, hasTurn() ? "heldBy=this process" : "") : why);
     }
 
     private @Nullable RuntimeException lastFailure(Submission submission) {
@@ -374,6 +378,11 @@ final class MergeQueue {
     LockInfo seen() {
         WorkClaim claim = current();
         return claim == null ? new LockInfo(name, 0, List.of(), List.of(), Optional.empty()) : claim.seen();
+    }
+
+    /** Whether this client has the turn. It does not show in {@link #seen()}, which has only the others. */
+    boolean hasTurn() {
+        return workerThread != null;
     }
 
     private @Nullable WorkClaim current() {

@@ -29,6 +29,11 @@ record MergeWorkerConfig(String kind, int longestResult, int largestBatch, int m
         return kind.equals(FLIGHT);
     }
 
+    /** What those see who inspect the lock. */
+    String purpose() {
+        return isFlight() ? "single flight" : "merging";
+    }
+
     /** Applies batches of text. */
     interface BatchWorker {
 

@@ -17,9 +17,10 @@ public interface WorkClaimSender {
      *
      * @param name the lock
      * @param work the work, not empty
+     * @param purpose what others are shown as the reason for the claim
      * @return the claim
      */
-    WorkClaim claim(LockName name, String work);
+    WorkClaim claim(LockName name, String work, String purpose);
 
     /**
      * Says whether the client is closed, so that nothing will come of any claim.

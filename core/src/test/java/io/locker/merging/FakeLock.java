@@ -189,7 +189,7 @@ final class FakeLock {
         }
 
         @Override
-        public WorkClaim claim(LockName name, String work) {
+        public WorkClaim claim(LockName name, String work, String purpose) {
             synchronized (FakeLock.this) {
                 RuntimeException failure = failures.poll();
                 if (failure != null) {

@@ -352,7 +352,8 @@ class MergePointTest {
         Shop shop = new Shop();
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();
-        WorkClaimSender.WorkClaim strange = lock.claims("b").claim(FakeLock.NAME, "merge9:of a later version");
+        WorkClaimSender.WorkClaim strange =
+                lock.claims("b").claim(FakeLock.NAME, "merge9:of a later version", "merging");
         shop.mayBegin.release(10);
 
         assertThat(get(first)).isEqualTo(1);

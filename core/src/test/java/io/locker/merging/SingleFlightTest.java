@@ -121,7 +121,8 @@ class SingleFlightTest {
         assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
 
         assertThatThrownBy(() -> flight(client).get(this::compute, Duration.ofMillis(20)))
-                .isInstanceOf(LockTimeoutException.class);
+                .isInstanceOf(LockTimeoutException.class)
+                .hasMessageEndingWith("heldBy=this process");
         mayEnd.countDown();
         assertThat(patient.get(20, TimeUnit.SECONDS)).isEqualTo("result 1");
     }

@@ -257,7 +257,10 @@ abstract class MergeContract extends ContractPart {
                         return "the result";
                     })));
         }
-        fixture().awaitWaiters(fixture().client("looks"), 3);
+        Client looks = fixture().client("looks");
+        fixture().awaitWaiters(looks, 3);
+        assertThat(looks.locker().lock(fixture().name()).inspect().waiters())
+                .allMatch(waiter -> waiter.purpose().equals("single flight"));
 
         mayEnd.complete(true);
 
