@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
  * @param token the token of the leader that attached it
  * @param text the value, or the name of the next leader
  */
-record LeaderAttachment(Kind kind, FencingToken token, String text) {
+public record LeaderAttachment(Kind kind, FencingToken token, String text) {
     private static final Pattern FORM =
             Pattern.compile("election/1 (value|next) ([1-9][0-9]{0,18})\n(.*)", Pattern.DOTALL);
 
-    /** What a note says. */
-    enum Kind {
+    /** What the text is. */
+    public enum Kind {
         /** The value that the leader has published. */
         VALUE("value"),
         /** To whom the leader has handed over; whoever else gets the lock lets it pass. */
@@ -32,7 +32,8 @@ record LeaderAttachment(Kind kind, FencingToken token, String text) {
         }
     }
 
-    static Optional<LeaderAttachment> of(Optional<LockInfo.AttachedValue> attached) {
+    /** Reads the value of a lock; empty if no leader attached it. */
+    public static Optional<LeaderAttachment> of(Optional<LockInfo.AttachedValue> attached) {
         return attached.map(value -> FORM.matcher(value.text()))
                 .filter(Matcher::matches)
                 .flatMap(LeaderAttachment::read);

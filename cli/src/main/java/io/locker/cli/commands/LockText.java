@@ -1,13 +1,16 @@
 package io.locker.cli.commands;
 
 import io.locker.api.LockInfo;
+import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockInfo.Holder;
 import io.locker.api.LockInfo.Share;
 import io.locker.api.LockInfo.Waiter;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.HolderText;
+import io.locker.views.LeaderAttachment;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** A lock as text for people. Scripts read {@link LockJson}. */
 final class LockText {
@@ -56,12 +59,25 @@ final class LockText {
             page.append(HolderText.who(waiter.holder(), waiter.purpose())).append(share(waiter.share()));
         }
         info.value()
-                .ifPresent(value -> page.append("\n  value \"")
-                        .append(printable(value.text()))
-                        .append("\", ")
+                .ifPresent(value -> page.append("\n  ")
+                        .append(value(value))
+                        .append(", ")
                         .append(Durations.describe(value.age()))
                         .append(" old"));
         return page.toString();
+    }
+
+    /** The value of an election is shown as its leader gave it, without the line that elections put before it. */
+    private static String value(AttachedValue value) {
+        return LeaderAttachment.of(Optional.of(value))
+                .map(leader ->
+                        (leader.kind() == LeaderAttachment.Kind.NEXT ? "lead handed over to " : "leader's value ")
+                                + quoted(leader.text()) + " from token " + leader.token())
+                .orElseGet(() -> "value " + quoted(value.text()));
+    }
+
+    private static String quoted(String text) {
+        return "\"" + printable(text) + "\"";
     }
 
     private static String share(Share share) {

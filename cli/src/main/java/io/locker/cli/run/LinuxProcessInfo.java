@@ -9,22 +9,31 @@ import org.jspecify.annotations.Nullable;
 /** What Linux says of a process; on other systems nothing is known. */
 final class LinuxProcessInfo {
     private static final Path PROC = Path.of("/proc");
+
+    /** Fields of a process's {@code stat}, counted from 0 after its name. */
     private static final int GROUP = 2;
+
+    private static final int FOREGROUND_GROUP = 5;
 
     private LinuxProcessInfo() {}
 
     /** Whether two processes are in one group, so that who signals the group signals both; true if one is not known. */
     static boolean shareGroup(long one, long other) {
-        String group = group(one);
-        String another = group(other);
+        String group = stat(one, GROUP);
+        String another = stat(other, GROUP);
         return group == null || another == null || group.equals(another);
     }
 
-    private static @Nullable String group(long pid) {
+    /** Whether a process has a terminal that belongs to another job just now; false if that is not known. */
+    static boolean isInBackground(long pid) {
+        String foreground = stat(pid, FOREGROUND_GROUP);
+        return foreground != null && !foreground.equals("-1") && !foreground.equals(stat(pid, GROUP));
+    }
+
+    private static @Nullable String stat(long pid, int field) {
         String stat = read(pid, "stat");
         int name = stat.lastIndexOf(')');
-        // state, parent, group
-        return name < 0 ? null : stat.substring(name + 2).split(" ", GROUP + 2)[GROUP];
+        return name < 0 ? null : stat.substring(name + 2).split(" ", field + 2)[field];
     }
 
     /** Whether a signal has been sent to a process that has not come to notice it. */

@@ -221,7 +221,10 @@ final class LockAcquirer {
 
     private CommandException conflict(LockTimeoutException busy) {
         ChildOptions care = options.care();
-        return new CommandException(care.conflictExitCode(), care.quiet() ? "" : String.valueOf(busy.getMessage()));
+        String sentence = Duration.ZERO.equals(options.claim().longestWait())
+                ? "The lock is not free. " + busy.seen().explain()
+                : String.valueOf(busy.getMessage());
+        return new CommandException(care.conflictExitCode(), care.quiet() ? "" : sentence);
     }
 
     private static Throwable unwrap(Throwable failure) {

@@ -8,13 +8,15 @@ import java.util.List;
 
 /**
  * Tells people how the wait goes: on a terminal one line that is written over each second, else a line at the start and
- * one each half minute.
+ * one each half minute. A job in the background of a terminal writes one plain line, because the last line there
+ * belongs to somebody else.
  */
 final class WaitProgress {
     private final String holder;
     private final boolean isQuiet;
     private final boolean rewrites;
     private boolean isShown;
+    private boolean hasSpoken;
 
     /**
      * Makes a line that is not shown yet.
@@ -38,12 +40,17 @@ final class WaitProgress {
             return;
         }
         String text = text(seen);
-        if (rewrites) {
+        isShown = rewrites && !isInBackground();
+        if (isShown) {
             Terminal.rewrite("locker: " + text);
-            isShown = true;
-        } else {
+        } else if (!rewrites || !hasSpoken) {
             Terminal.say("Waiting for the lock. name=" + seen.name() + ": " + text);
         }
+        hasSpoken = true;
+    }
+
+    private static boolean isInBackground() {
+        return LinuxProcessInfo.isInBackground(ProcessHandle.current().pid());
     }
 
     /** Says something about the wait, on a line of its own. */

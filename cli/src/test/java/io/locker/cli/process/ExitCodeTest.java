@@ -145,7 +145,7 @@ final class ExitCodeTest extends CommandTest {
             TestProcess late = run("--no-wait", "--conflict-exit-code", "3", "a", "--", "true");
             assertThat(late.exitCode()).isEqualTo(3);
             assertThat(late.err())
-                    .startsWith("locker: The lock was not granted in time. name=a holder=")
+                    .startsWith("locker: The lock is not free. name=a holder=")
                     .contains(":" + holder.pid() + " purpose=sh");
         }
     }

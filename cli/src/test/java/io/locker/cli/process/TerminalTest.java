@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,6 +62,18 @@ final class TerminalTest extends CommandTest {
             assertThat(waiting.exitCode()).isEqualTo(75);
             assertThat(waiting.out())
                     .startsWith("locker: Waiting for the lock. name=a: 1st in line")
+                    .doesNotContain("\u001b");
+        }
+
+        @Test
+        @EnabledOnOs(OS.LINUX)
+        void writesOnePlainLineInTheBackground() {
+            hold("a");
+            String job = "bash -mc '" + locker("run --wait 3s a -- echo mine") + " & wait $!'";
+            TestProcess waiting = onTerminal(job, Map.of());
+            assertThat(waiting.exitCode()).isEqualTo(75);
+            assertThat(waiting.out())
+                    .containsOnlyOnce("locker: Waiting for the lock. name=a: 1st in line")
                     .doesNotContain("\u001b");
         }
 
