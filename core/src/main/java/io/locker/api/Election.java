@@ -90,11 +90,11 @@ public interface Election {
      * Tells a listener who leads: first who leads now, then each change of the leader or its value.
      *
      * <p>The observer asks the backend at intervals ({@code Capabilities.lookAgain()}: 250 ms on {@code file:}, half a
-     * second on {@code postgresql:}, else 1 s), with one request each time, and up to two more a second while somebody
-     * leads. On {@code kafka:} and {@code rabbitmq:} each time appends an entry that all clients read. So a change is
-     * told after one interval and one request at the latest. Of changes that follow one another faster, only the last
-     * is told; that one always is, and nothing is told out of order. While the backend does not answer, nothing is
-     * told: {@link Observation#seenAgo()} says how old the observation is.
+     * second on {@code postgresql:} and {@code etcd:}, else 1 s), with one request each time, and up to two more a
+     * second while somebody leads. On {@code kafka:} and {@code rabbitmq:} each time appends an entry that all clients
+     * read. So a change is told after one interval and one request at the latest. Of changes that follow one another
+     * faster, only the last is told; that one always is, and nothing is told out of order. While the backend does not
+     * answer, nothing is told: {@link Observation#seenAgo()} says how old the observation is.
      *
      * <p>Each observer has a daemon thread of its own, on which it asks and the listener runs. So a listener that
      * blocks delays nobody else, and is told the latest when it returns; what it throws is logged. The thread ends when

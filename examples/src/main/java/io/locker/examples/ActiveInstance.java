@@ -34,7 +34,7 @@ final class ActiveInstance {
             leadership.publish(url); // everybody can read where the leader is
             while (true) {
                 String invoice = invoices.take(); // interrupted when the lead ends
-                billing.accept(invoice, leadership.hold()); // refused if a later leader has been there
+                billing.accept(invoice, leadership.hold()); // refused if a later leader has already written
             }
         });
         // endregion

@@ -24,7 +24,7 @@ final class QuickStart {
             try (Locker locker = Locker.open("file:")) {
                 DistributedLock lock = locker.lock("orders/42");
                 try (Hold hold = lock.acquire()) { // waits for its turn
-                    orders.ship("42", hold); // refused if a later holder has been there
+                    orders.ship("42", hold); // refused if a later holder has already written
                 }
             }
             // endregion
