@@ -36,7 +36,7 @@ public final class Benchmarks {
         kinds.put(
                 "commits", new Kind("file: uncontended, against bare SQLite commits", UncontendedFileStoreTrial::new));
         kinds.put("handover", new Kind("file: one lock, several processes and threads", HandOverTrial::new));
-        kinds.put("crash", new Kind("file: from the kill of a holder to the next holder", FileStoreCrashTrial::new));
+        kinds.put("crash", new Kind("file: from the kill of a holder to the next holder", FileKilledHolderTrial::new));
         kinds.put("peers", new Kind("redis: and postgresql:, beside other libraries' locks", LibrariesTrial::new));
         kinds.put("kept", new Kind("kept locks on each backend, beside other libraries", KeptLockTrial::new));
         kinds.put("queue", new Kind("redis: and postgresql:, the bytes of a long queue", QueueTrafficTrial::new));

@@ -5,7 +5,7 @@ import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Demand;
-import io.locker.statemachine.LockDocument;
+import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.OperationContext;
 import io.locker.statemachine.StateMachineLimits;
@@ -55,7 +55,7 @@ public class LockDocumentBenchmark {
                     OperationContext.atStore(0, StateMachineLimits.defaults()));
         }
         lock.stamp(REVISION, REVISION);
-        document = LockDocument.encode(lock);
+        document = LockDocumentCodec.encode(lock);
     }
 
     /**
@@ -65,7 +65,7 @@ public class LockDocumentBenchmark {
      */
     @Benchmark
     public String encode() {
-        return LockDocument.encode(lock);
+        return LockDocumentCodec.encode(lock);
     }
 
     /**
@@ -75,6 +75,6 @@ public class LockDocumentBenchmark {
      */
     @Benchmark
     public LockState decode() {
-        return LockDocument.decode(NAME, document, REVISION, REVISION);
+        return LockDocumentCodec.decode(NAME, document, REVISION, REVISION);
     }
 }

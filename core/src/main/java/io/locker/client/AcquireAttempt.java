@@ -8,14 +8,14 @@ import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.driver.BackendAdapter;
-import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.ClaimHandle;
 import io.locker.driver.LockInfoFactory;
 import io.locker.driver.SessionDriver;
+import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.HoldTerms;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
-import io.locker.hold.TimedWaits;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import io.locker.spi.Capability;
@@ -50,7 +50,7 @@ final class AcquireAttempt {
     private final boolean observed;
     private final CompletableFuture<Optional<ClientHold>> done = new CompletableFuture<>();
     private final CompletableFuture<Long> ticketNumber = new CompletableFuture<>();
-    private volatile @Nullable ClaimUpdateTracker handle;
+    private volatile @Nullable ClaimHandle handle;
     private volatile @Nullable KeptLock keeper;
     private volatile @Nullable AcquireAttempt delegate;
     private volatile boolean cancelled;
@@ -184,7 +184,7 @@ final class AcquireAttempt {
         boolean looksOnce = lastTry || expired;
         LockOperation operation =
                 new LockOperation.Acquire(claim, looksOnce ? LockOperation.WaitMode.TRY : waitModeOfClaim());
-        ClaimUpdateTracker sent = adapter.want(what.name(), session, operation, this::onUpdate);
+        ClaimHandle sent = adapter.want(what.name(), session, operation, this::onUpdate);
         handle = sent;
         if (cancelled || (expired && !looksOnce)) {
             sent.driver().withdrawUnlessAnswered(sent, !cancelled);
@@ -202,7 +202,7 @@ final class AcquireAttempt {
     }
 
     /** Under the guard of the lock client: only notes what has happened. */
-    private void onUpdate(ClaimUpdateTracker from, ClaimUpdate update) {
+    private void onUpdate(ClaimHandle from, ClaimUpdate update) {
         reaching.onUpdate(update);
         if (update instanceof ClaimUpdate.Queued queued) {
             queued(queued);
@@ -264,7 +264,7 @@ final class AcquireAttempt {
         }
     }
 
-    private void granted(ClaimUpdateTracker own, ClaimUpdate.Granted granted) {
+    private void granted(ClaimHandle own, ClaimUpdate.Granted granted) {
         AcquireOptions options = what.options();
         HoldTerms terms = HoldTerms.of(client.context(), what.name(), options, granted.lock());
         KeptLock kept = keeper;
@@ -363,7 +363,7 @@ final class AcquireAttempt {
     private void expire() {
         expired = true;
         endWait();
-        ClaimUpdateTracker sent = handle;
+        ClaimHandle sent = handle;
         if (sent != null && !sent.isAnswered() && sent.queuePosition() == null) {
             sent.driver().withdrawUnlessAnswered(sent, true);
             client.time().at(client.time().nanos() + client.requestTimeout().toNanos(), () -> giveUp(sent));
@@ -373,7 +373,7 @@ final class AcquireAttempt {
     }
 
     /** The backend has said nothing within a whole request timeout. */
-    private void giveUp(ClaimUpdateTracker sent) {
+    private void giveUp(ClaimHandle sent) {
         if (!done.isDone() && sent.queuePosition() == null) {
             backendSilent = true;
             sent.driver().withdrawUnlessAnswered(sent, false);
@@ -393,7 +393,7 @@ final class AcquireAttempt {
     }
 
     private void leave(Runnable atLast) {
-        ClaimUpdateTracker sent = handle;
+        ClaimHandle sent = handle;
         if (sent == null || sent.isAnswered()) {
             atLast.run();
             AcquireAttempt other = delegate;
@@ -432,13 +432,13 @@ final class AcquireAttempt {
     }
 
     int position() {
-        ClaimUpdateTracker sent = handle;
+        ClaimHandle sent = handle;
         return sent == null || done.isDone() ? 0 : sent.driver().position(sent);
     }
 
     /** Who else was at the lock when it was seen last: nobody is in his own way. */
     LockInfo seen() {
-        ClaimUpdateTracker sent = handle;
+        ClaimHandle sent = handle;
         return sent == null
                 ? LockInfoFactory.unknown(what.name())
                 : sent.driver().others(sent);
@@ -453,7 +453,7 @@ final class AcquireAttempt {
     /** Waits for the result. An interrupt withdraws the claim. */
     Optional<ClientHold> await() throws InterruptedException {
         try {
-            return expectsOwnProcess ? done.get() : TimedWaits.await(done, client.threads(), this::seen);
+            return expectsOwnProcess ? done.get() : ClaimWaits.await(done, client.threads(), this::seen);
         } catch (InterruptedException e) {
             cancel();
             done.handle((hold, failure) -> null).join();
@@ -470,7 +470,7 @@ final class AcquireAttempt {
     ClientHold awaitHold() throws InterruptedException {
         Optional<ClientHold> hold = await();
         if (hold.isEmpty()) {
-            throw TimedWaits.timeout(seen());
+            throw ClaimWaits.timeout(seen());
         }
         return hold.get();
     }

@@ -13,8 +13,8 @@ import io.locker.api.MultiLock;
 import io.locker.api.NotPermittedException;
 import io.locker.api.Release;
 import io.locker.hold.AcquireOptionValidation;
+import io.locker.hold.ClaimWaits;
 import io.locker.hold.LeakDetectingHold;
-import io.locker.hold.TimedWaits;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.Demand;
 import java.time.Duration;
@@ -60,7 +60,7 @@ final class AtomicMultiLock implements MultiLock {
 
     @Override
     public MultiHold acquire(AcquireOptions options) throws InterruptedException {
-        TimedWaits.throwIfInterrupted();
+        ClaimWaits.throwIfInterrupted();
         return holds(LeakDetectingHold.of(
                 acquiring(options, LockOperation.WaitMode.QUEUE).start().awaitHold()));
     }

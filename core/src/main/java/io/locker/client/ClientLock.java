@@ -10,8 +10,8 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.Ticket;
 import io.locker.hold.AcquireOptionValidation;
+import io.locker.hold.ClaimWaits;
 import io.locker.hold.LeakDetectingHold;
-import io.locker.hold.TimedWaits;
 import io.locker.hold.UnicodeValidation;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.Demand;
@@ -65,14 +65,14 @@ final class ClientLock implements DistributedLock {
 
     @Override
     public Hold acquire(AcquireOptions options) throws InterruptedException {
-        TimedWaits.throwIfInterrupted();
+        ClaimWaits.throwIfInterrupted();
         return Objects.requireNonNull(
                 client.keptLocks().acquire(target(options, LockOperation.WaitMode.QUEUE), AcquireAttempt::awaitHold));
     }
 
     /** Acquires for somebody who knows that the holder may be in this process. */
     Hold awaitTurn(AcquireOptions options) throws InterruptedException {
-        TimedWaits.throwIfInterrupted();
+        ClaimWaits.throwIfInterrupted();
         return LeakDetectingHold.of(acquiring(options, LockOperation.WaitMode.QUEUE)
                 .expectingOwnProcess()
                 .start()

@@ -6,8 +6,8 @@ import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.hold.AcquireOptionValidation;
+import io.locker.hold.ClaimWaits;
 import io.locker.hold.LeakDetectingHold;
-import io.locker.hold.TimedWaits;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.Demand;
 import java.util.Optional;
@@ -44,7 +44,7 @@ final class ClientSemaphore implements DistributedSemaphore {
 
     @Override
     public Hold acquire(int permits, AcquireOptions options) throws InterruptedException {
-        TimedWaits.throwIfInterrupted();
+        ClaimWaits.throwIfInterrupted();
         return LeakDetectingHold.of(acquiring(permits, options, LockOperation.WaitMode.QUEUE)
                 .start()
                 .awaitHold());

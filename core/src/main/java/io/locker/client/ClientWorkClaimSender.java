@@ -7,7 +7,7 @@ import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.driver.BackendAdapter;
-import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.ClaimHandle;
 import io.locker.driver.SessionDriver;
 import io.locker.hold.ClientHold;
 import io.locker.hold.HoldTerms;
@@ -49,7 +49,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         Claim claim = new Claim(id, Demand.exclusive(), origin, work, List.of());
         SentClaim sent = new SentClaim(name);
         LockOperation operation = new LockOperation.Acquire(claim, LockOperation.WaitMode.QUEUE);
-        ClaimUpdateTracker handle = adapter.want(name, session, operation, sent::onUpdate);
+        ClaimHandle handle = adapter.want(name, session, operation, sent::onUpdate);
         sent.handle = handle;
         handle.driver().drive(sent.outcome::isDone);
         return sent;
@@ -84,7 +84,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
     private final class SentClaim implements WorkClaim {
         private final LockName name;
         private final CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
-        private volatile @Nullable ClaimUpdateTracker handle;
+        private volatile @Nullable ClaimHandle handle;
         private volatile boolean wasQueued;
 
         SentClaim(LockName name) {
@@ -92,7 +92,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         }
 
         /** Under the guard of the lock client: only notes what has happened. */
-        private void onUpdate(ClaimUpdateTracker from, ClaimUpdate update) {
+        private void onUpdate(ClaimHandle from, ClaimUpdate update) {
             if (update instanceof ClaimUpdate.Queued) {
                 wasQueued = true;
             } else if (update instanceof ClaimUpdate.Granted granted) {
@@ -108,7 +108,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
             }
         }
 
-        private void granted(ClaimUpdateTracker from, ClaimUpdate.Granted granted) {
+        private void granted(ClaimHandle from, ClaimUpdate.Granted granted) {
             HoldTerms terms = HoldTerms.of(client.context(), name, AcquireOptions.defaults(), granted.lock());
             ClientHold hold = new ClientHold(client.holdContext(), from, granted.grant(), terms);
             if (client.isClosed()) {
@@ -133,24 +133,24 @@ final class ClientWorkClaimSender implements WorkClaimSender {
 
         @Override
         public void withdraw() {
-            ClaimUpdateTracker sent = Objects.requireNonNull(handle);
+            ClaimHandle sent = Objects.requireNonNull(handle);
             sent.driver().withdrawUnlessAnswered(sent, false);
         }
 
         @Override
         public LockInfo seen() {
-            ClaimUpdateTracker sent = Objects.requireNonNull(handle);
+            ClaimHandle sent = Objects.requireNonNull(handle);
             return sent.driver().others(sent);
         }
     }
 
     /** The turn of this client. */
     private static final class HeldTurn implements Turn {
-        private final ClaimUpdateTracker handle;
+        private final ClaimHandle handle;
         private final ClientHold hold;
         private final Hold owned;
 
-        HeldTurn(ClaimUpdateTracker handle, ClientHold hold) {
+        HeldTurn(ClaimHandle handle, ClientHold hold) {
             this.handle = handle;
             this.hold = hold;
             owned = LeakDetectingHold.of(hold);

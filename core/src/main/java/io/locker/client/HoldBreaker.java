@@ -6,11 +6,11 @@ import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.driver.BackendAdapter;
-import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.ClaimHandle;
 import io.locker.driver.SessionDriver;
+import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.LockFailureTranslator;
-import io.locker.hold.TimedWaits;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.ClaimId;
@@ -41,12 +41,12 @@ final class HoldBreaker {
         SessionDriver session = client.sessions().open(adapter, client.lease());
         CompletableFuture<ClaimUpdate> done = new CompletableFuture<>();
         ClaimId id = new ClaimId("break", breaks.incrementAndGet());
-        ClaimUpdateTracker handle = adapter.want(
+        ClaimHandle handle = adapter.want(
                 name,
                 session,
                 new LockOperation.BreakHolds(id, client.holder(), reason),
                 (from, told) -> done.complete(told));
-        ClaimUpdate update = TimedWaits.awaitUpdate(client.context(), done, handle.driver());
+        ClaimUpdate update = ClaimWaits.awaitUpdate(client.context(), done, handle.driver());
         handle.driver().awaitDelivery(); // the same answer ends this client's own holds
         handle.driver().forget(handle);
         if (update instanceof ClaimUpdate.Failed failed) {

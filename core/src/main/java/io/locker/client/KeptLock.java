@@ -125,8 +125,8 @@ final class KeptLock {
     }
 
     /** Asks the backend, for a caller that has the turn; null if the lock is busy. */
-    <X extends Exception> @Nullable Hold acquireFirstGrant(AcquireParameters target, KeptLocks.Awaiter<X> awaiter)
-            throws X {
+    <X extends Exception> @Nullable Hold acquireFirstGrant(
+            AcquireParameters target, KeptLockSelector.Awaiter<X> awaiter) throws X {
         Hold borrowed = null;
         try {
             ClientHold granted = awaiter.await(

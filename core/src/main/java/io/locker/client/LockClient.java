@@ -19,12 +19,12 @@ import io.locker.driver.ClientThreads;
 import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
 import io.locker.driver.SessionPool;
+import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.HoldContext;
 import io.locker.hold.LeakDetectingHold;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
-import io.locker.hold.TimedWaits;
 import io.locker.hold.UnicodeValidation;
 import io.locker.merging.MergePointRegistry;
 import io.locker.service.ServiceConnector;
@@ -55,7 +55,7 @@ public final class LockClient implements AutoCloseable {
     private final HoldContext holdContext;
     private final SessionPool sessions;
     private final PartitionRouter router;
-    private final KeptLocks keptLocks;
+    private final KeptLockSelector keptLocks;
     private final Set<AcquireAttempt> pollingAttempts = ConcurrentHashMap.newKeySet();
 
     private final ClaimReporter reporter = new ClaimReporter(this);
@@ -113,9 +113,9 @@ public final class LockClient implements AutoCloseable {
                 backend.capabilities());
         sessions = new SessionPool(context);
         router = routing.apply(context);
-        keptLocks = new KeptLocks(this, settings.keepsLocks());
+        keptLocks = new KeptLockSelector(this, settings.keepsLocks());
         holdContext = new HoldContext(context, new LocalDeadlockDetector(), keptLocks::contended);
-        TimedWaits.register(sessions);
+        ClaimWaits.register(sessions);
     }
 
     ClientContext context() {
@@ -154,7 +154,7 @@ public final class LockClient implements AutoCloseable {
         return sessions;
     }
 
-    KeptLocks keptLocks() {
+    KeptLockSelector keptLocks() {
         return keptLocks;
     }
 
@@ -356,7 +356,7 @@ public final class LockClient implements AutoCloseable {
             if (failure != null) {
                 promise.completeExceptionally(failure);
             } else if (hold.isEmpty()) {
-                promise.completeExceptionally(TimedWaits.timeout(acquiring.seen()));
+                promise.completeExceptionally(ClaimWaits.timeout(acquiring.seen()));
             } else if (!promise.complete(LeakDetectingHold.of(hold.get(), asking))) {
                 hold.get().close();
             }
@@ -370,7 +370,7 @@ public final class LockClient implements AutoCloseable {
             return acquiring.ticketNumber().join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof TimeoutException
-                    ? TimedWaits.timeout(acquiring.seen())
+                    ? ClaimWaits.timeout(acquiring.seen())
                     : LockFailureTranslator.of(acquiring.name(), e.getCause());
         }
     }

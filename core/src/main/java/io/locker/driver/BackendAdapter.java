@@ -33,11 +33,8 @@ public interface BackendAdapter {
     void sessionEnded(SessionDriver session, Function<LockName, LockException> why);
 
     /** Takes a new claim, and who hears the first updates about it. */
-    ClaimUpdateTracker want(
-            LockName name,
-            SessionDriver session,
-            LockOperation operation,
-            BiConsumer<ClaimUpdateTracker, ClaimUpdate> turn);
+    ClaimHandle want(
+            LockName name, SessionDriver session, LockOperation operation, BiConsumer<ClaimHandle, ClaimUpdate> turn);
 
     /** A lock as it is now. */
     LockInfo inspect(LockName name);

@@ -18,10 +18,10 @@ public interface ClaimDriver {
      * @param timeIsUp whether the backend, if it has not said anything about the claim yet, still does so once, and
      *     grants it or not
      */
-    void withdrawUnlessAnswered(ClaimUpdateTracker handle, boolean timeIsUp);
+    void withdrawUnlessAnswered(ClaimHandle handle, boolean timeIsUp);
 
     /** Nobody needs updates about this claim any more. */
-    void forget(ClaimUpdateTracker handle);
+    void forget(ClaimHandle handle);
 
     /** Waits until a thread that is handing out the updates of one answer has handed out all of them. No I/O. */
     void awaitDelivery();
@@ -36,14 +36,14 @@ public interface ClaimDriver {
     void driveLater();
 
     /** Who else was at the lock when this client saw it last. */
-    LockInfo others(ClaimUpdateTracker handle);
+    LockInfo others(ClaimHandle handle);
 
     /**
      * The claims that wait with work at a lock that is held, in order, with those of this client. A service is asked;
      * it may show only the first of very many.
      */
-    List<Claim> waitingWork(ClaimUpdateTracker holder);
+    List<Claim> waitingWork(ClaimHandle holder);
 
     /** How many claims are in front of one that waits, as far as is known. */
-    int position(ClaimUpdateTracker handle);
+    int position(ClaimHandle handle);
 }

@@ -5,7 +5,7 @@ import io.locker.api.LockName;
 import io.locker.protocol.DecodedRecord;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -64,7 +64,7 @@ final class DeadSessionCleanup {
     private void clearInspected(LockName name) {
         try {
             clearSample(List.of(name).iterator());
-        } catch (LockException | UnreadableDocumentException e) {
+        } catch (LockException | UnreadableDataException e) {
             // Who may not write can look all the same, and what is wrong with the store is told to who asks for more.
             Objects.requireNonNull(e);
         }
@@ -100,7 +100,7 @@ final class DeadSessionCleanup {
             List<LockName> page = store.names("", after, PAGE);
             after = page.size() < PAGE ? "" : page.get(page.size() - 1).value();
             found = clear(page);
-        } catch (LockException | UnreadableDocumentException e) {
+        } catch (LockException | UnreadableDataException e) {
             after = "";
         }
         again(found ? NO_PAUSE : PAUSE);

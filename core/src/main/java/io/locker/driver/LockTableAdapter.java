@@ -23,7 +23,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     private final ClientContext client;
     private final TimeSource time;
     private final CombiningMutex guard = new CombiningMutex(this::handOn);
-    private final Map<ClaimId, ClaimUpdateTracker> handles = new HashMap<>();
+    private final Map<ClaimId, ClaimHandle> handles = new HashMap<>();
     private boolean closed;
     private TimeSource.@Nullable Timer timer;
     private long timerAt;
@@ -77,7 +77,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
 
     private void handOn() {
         for (ClaimUpdate update : updates()) {
-            ClaimUpdateTracker handle = handles.get(update.id());
+            ClaimHandle handle = handles.get(update.id());
             if (handle != null && handle.take(update)) {
                 handles.remove(update.id());
             }
@@ -128,12 +128,9 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     }
 
     @Override
-    public final ClaimUpdateTracker want(
-            LockName name,
-            SessionDriver session,
-            LockOperation operation,
-            BiConsumer<ClaimUpdateTracker, ClaimUpdate> turn) {
-        ClaimUpdateTracker handle = new ClaimUpdateTracker(operation.id(), name, this, session, turn);
+    public final ClaimHandle want(
+            LockName name, SessionDriver session, LockOperation operation, BiConsumer<ClaimHandle, ClaimUpdate> turn) {
+        ClaimHandle handle = new ClaimHandle(operation.id(), name, this, session, turn);
         guard.post(() -> {
             handles.put(operation.id(), handle);
             tell(handle, operation);
@@ -154,7 +151,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     @Override
     public final void want(LockOperation operation) {
         guard.post(() -> {
-            ClaimUpdateTracker handle = handles.get(operation.id());
+            ClaimHandle handle = handles.get(operation.id());
             if (handle != null) {
                 tell(handle, operation);
             }
@@ -164,7 +161,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     /**
      * Hands on an operation; if the state machine fails, that is told to those who asked, and not to who has the guard.
      */
-    private void tell(ClaimUpdateTracker handle, LockOperation operation) {
+    private void tell(ClaimHandle handle, LockOperation operation) {
         try {
             take(handle.name(), operation);
         } catch (RuntimeException e) {
@@ -176,7 +173,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     }
 
     @Override
-    public final void withdrawUnlessAnswered(ClaimUpdateTracker handle, boolean timeIsUp) {
+    public final void withdrawUnlessAnswered(ClaimHandle handle, boolean timeIsUp) {
         guarded(() -> {
             if (!handle.isAnswered()) {
                 take(handle.name(), new LockOperation.Withdraw(handle.id(), timeIsUp));
@@ -186,7 +183,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     }
 
     @Override
-    public final void forget(ClaimUpdateTracker handle) {
+    public final void forget(ClaimHandle handle) {
         guarded(() -> handles.remove(handle.id(), handle));
     }
 

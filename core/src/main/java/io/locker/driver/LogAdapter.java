@@ -17,7 +17,7 @@ import io.locker.statemachine.LockView;
 import io.locker.tableclient.LogParticipant;
 import io.locker.tableclient.LogParticipant.Answer;
 import io.locker.tableclient.LogParticipant.Progress;
-import io.locker.tableclient.ServiceMessageFactory;
+import io.locker.tableclient.ServiceMessageTranslator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -179,7 +179,7 @@ final class LogAdapter extends LockTableAdapter {
     }
 
     @Override
-    public LockInfo others(ClaimUpdateTracker handle) {
+    public LockInfo others(ClaimHandle handle) {
         return with(one -> LockInfoFactory.without(
                 handle.id(),
                 one.table()
@@ -190,12 +190,12 @@ final class LogAdapter extends LockTableAdapter {
     }
 
     @Override
-    public List<Claim> waitingWork(ClaimUpdateTracker holder) {
+    public List<Claim> waitingWork(ClaimHandle holder) {
         return with(one -> one.waitingWork(holder.name()));
     }
 
     @Override
-    public int position(ClaimUpdateTracker handle) {
+    public int position(ClaimHandle handle) {
         return with(one -> one.position(handle.id()));
     }
 
@@ -223,7 +223,7 @@ final class LogAdapter extends LockTableAdapter {
     @Override
     public List<LockName> names(String prefix, String after, int limit) {
         catchUp();
-        return with(one -> new ServiceMessageFactory(one.table())
+        return with(one -> new ServiceMessageTranslator(one.table())
                 .listed(0, prefix, after, limit)
                 .names());
     }

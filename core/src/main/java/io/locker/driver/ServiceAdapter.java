@@ -22,7 +22,7 @@ import io.locker.statemachine.Claim;
 import io.locker.statemachine.LockView;
 import io.locker.tableclient.ServiceClient;
 import io.locker.tableclient.ServiceClient.AnsweredQuestion;
-import io.locker.tableclient.ServiceMessageFactory;
+import io.locker.tableclient.ServiceMessageTranslator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -299,7 +299,7 @@ final class ServiceAdapter extends LockTableAdapter {
             guarded(() -> sessions.put(session.id(), session));
         }
         BackendResponse response =
-                ServiceMessageFactory.seen(request, question(one -> one.ask(request), client().requestTimeout()));
+                ServiceMessageTranslator.seen(request, question(one -> one.ask(request), client().requestTimeout()));
         if (request instanceof BackendRequest.OpenSession
                 && response instanceof BackendResponse.Failed failed
                 && failed.why().effect() == LockException.Effect.NOTHING_CHANGED) {
@@ -354,26 +354,27 @@ final class ServiceAdapter extends LockTableAdapter {
     }
 
     private static LockInfo info(LockName name, LockInspected looked) {
-        LockView lock = ServiceMessageFactory.lock(name, looked);
+        LockView lock = ServiceMessageTranslator.lock(name, looked);
         return LockInfoFactory.of(lock, lock, looked.now());
     }
 
     @Override
-    public LockInfo others(ClaimUpdateTracker handle) {
+    public LockInfo others(ClaimHandle handle) {
         LockInspected looked = explanation(handle.name());
         return looked == null
                 ? LockInfoFactory.unknown(handle.name())
-                : LockInfoFactory.without(handle.id(), ServiceMessageFactory.lock(handle.name(), looked), looked.now());
+                : LockInfoFactory.without(
+                        handle.id(), ServiceMessageTranslator.lock(handle.name(), looked), looked.now());
     }
 
     @Override
-    public List<Claim> waitingWork(ClaimUpdateTracker holder) {
+    public List<Claim> waitingWork(ClaimHandle holder) {
         LockInspected looked = look(holder.name());
         return guarded(() -> serviceClient.waitingWork(holder.name(), looked));
     }
 
     @Override
-    public int position(ClaimUpdateTracker handle) {
+    public int position(ClaimHandle handle) {
         LockInspected looked = handle.isAnswered() ? null : explanation(handle.name());
         return guarded(() -> serviceClient.position(handle.id(), looked));
     }

@@ -18,7 +18,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.UncontendedRelease;
 import io.locker.statemachine.StateMachineLimits;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -166,16 +166,13 @@ final class StoreAdapter implements BackendAdapter {
     }
 
     @Override
-    public ClaimUpdateTracker want(
-            LockName name,
-            SessionDriver session,
-            LockOperation operation,
-            BiConsumer<ClaimUpdateTracker, ClaimUpdate> turn) {
+    public ClaimHandle want(
+            LockName name, SessionDriver session, LockOperation operation, BiConsumer<ClaimHandle, ClaimUpdate> turn) {
         sessions.add(session);
         while (true) {
             StoreLockDriver driver = driver(name);
             endLostSessions(name, driver, session);
-            ClaimUpdateTracker handle = new ClaimUpdateTracker(operation.id(), name, driver, session, turn);
+            ClaimHandle handle = new ClaimHandle(operation.id(), name, driver, session, turn);
             if (driver.want(operation, handle)) {
                 if (session.isOver()) {
                     sessions.remove(session);
@@ -263,7 +260,7 @@ final class StoreAdapter implements BackendAdapter {
     private static <T> T reading(LockName name, Supplier<T> read) {
         try {
             return read.get();
-        } catch (UnreadableDocumentException e) {
+        } catch (UnreadableDataException e) {
             throw new BackendUnavailableException(
                     "The store holds something that is not a lock of this version. name=" + name.value(), e);
         } catch (LockException e) {

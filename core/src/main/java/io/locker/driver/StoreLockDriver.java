@@ -41,7 +41,7 @@ final class StoreLockDriver implements ClaimDriver {
     private final TimeSource time;
     private final CombiningMutex guard = new CombiningMutex(this::tell);
     private final StoreLockClient lockClient;
-    private final Map<ClaimId, ClaimUpdateTracker> handles = new ConcurrentHashMap<>();
+    private final Map<ClaimId, ClaimHandle> handles = new ConcurrentHashMap<>();
     private boolean busy;
     private boolean dropped;
     private @Nullable CompletableFuture<Boolean> answered;
@@ -57,7 +57,7 @@ final class StoreLockDriver implements ClaimDriver {
     }
 
     /** Takes an operation and the one who hears the updates about it; false if the lock client was dropped just now. */
-    boolean want(LockOperation operation, ClaimUpdateTracker handle) {
+    boolean want(LockOperation operation, ClaimHandle handle) {
         return guard.with(() -> {
             if (!dropped) {
                 handles.put(handle.id(), handle);
@@ -73,7 +73,7 @@ final class StoreLockDriver implements ClaimDriver {
     }
 
     @Override
-    public void withdrawUnlessAnswered(ClaimUpdateTracker handle, boolean timeIsUp) {
+    public void withdrawUnlessAnswered(ClaimHandle handle, boolean timeIsUp) {
         guard.with(() -> {
             if (!handle.isAnswered()) {
                 lockClient.want(new LockOperation.Withdraw(handle.id(), timeIsUp), time.nanos());
@@ -112,7 +112,7 @@ final class StoreLockDriver implements ClaimDriver {
     }
 
     @Override
-    public void forget(ClaimUpdateTracker handle) {
+    public void forget(ClaimHandle handle) {
         handles.remove(handle.id(), handle);
     }
 
@@ -138,7 +138,7 @@ final class StoreLockDriver implements ClaimDriver {
     }
 
     private void want(SessionDriver session, boolean answered, Function<ClaimId, LockOperation> operation) {
-        for (ClaimUpdateTracker handle : handles.values()) {
+        for (ClaimHandle handle : handles.values()) {
             if (handle.session() == session && handle.isAnswered() == answered && !handle.isReleasing()) {
                 lockClient.want(operation.apply(handle.id()), time.nanos());
             }
@@ -156,18 +156,18 @@ final class StoreLockDriver implements ClaimDriver {
     }
 
     @Override
-    public LockInfo others(ClaimUpdateTracker handle) {
+    public LockInfo others(ClaimHandle handle) {
         return guard.with(
                 () -> LockInfoFactory.without(handle.id(), lockClient.decoded(), time.nanos() - recordReadAt));
     }
 
     @Override
-    public List<Claim> waitingWork(ClaimUpdateTracker holder) {
+    public List<Claim> waitingWork(ClaimHandle holder) {
         return guard.with(lockClient::waitingWork);
     }
 
     @Override
-    public int position(ClaimUpdateTracker handle) {
+    public int position(ClaimHandle handle) {
         ClaimUpdate.Queued queued = handle.queuePosition();
         return queued == null ? 0 : queued.position();
     }
@@ -247,7 +247,7 @@ final class StoreLockDriver implements ClaimDriver {
 
     private void tell() {
         for (ClaimUpdate update : lockClient.updates()) {
-            ClaimUpdateTracker handle = handles.get(update.id());
+            ClaimHandle handle = handles.get(update.id());
             if (handle != null && handle.take(update)) {
                 handles.remove(update.id());
             }

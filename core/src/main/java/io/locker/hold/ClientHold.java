@@ -11,7 +11,7 @@ import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.api.Release;
-import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
 import io.locker.driver.HoldListener;
 import io.locker.driver.SessionDriver;
@@ -45,7 +45,7 @@ public final class ClientHold implements HoldListener {
 
     private final HoldContext context;
     private final ClientContext client;
-    private final ClaimUpdateTracker handle;
+    private final ClaimHandle handle;
     private final Grant grant;
     private final HoldNotifications signals;
     private final HoldLogger log;
@@ -59,7 +59,7 @@ public final class ClientHold implements HoldListener {
     private volatile @Nullable Loss loss;
     private volatile Cleaner.@Nullable Cleanable owner;
 
-    public ClientHold(HoldContext context, ClaimUpdateTracker handle, Grant grant, HoldTerms terms) {
+    public ClientHold(HoldContext context, ClaimHandle handle, Grant grant, HoldTerms terms) {
         this.context = context;
         client = context.client();
         this.handle = handle;
@@ -107,7 +107,7 @@ public final class ClientHold implements HoldListener {
         return terms.deadline(handle.session().deadline());
     }
 
-    public ClaimUpdateTracker handle() {
+    public ClaimHandle handle() {
         return handle;
     }
 
@@ -359,14 +359,14 @@ public final class ClientHold implements HoldListener {
         endBy(Runnable::run);
         return state.get() == State.LOST
                 ? Release.ALREADY_LOST
-                : released(TimedWaits.awaitUpdate(client, handle.end(), handle.driver()));
+                : released(ClaimWaits.awaitUpdate(client, handle.end(), handle.driver()));
     }
 
     CompletableFuture<Release> releaseAsync() {
         endBy(client.threads()::requestOrRun);
         return state.get() == State.LOST
                 ? CompletableFuture.completedFuture(Release.ALREADY_LOST)
-                : client.threads().promise(TimedWaits.within(client, handle.end()), this::released);
+                : client.threads().promise(ClaimWaits.within(client, handle.end()), this::released);
     }
 
     /** Ends the hold, and has somebody tell the store. */

@@ -77,7 +77,7 @@ public final class HoldChangeSender {
     private @Nullable ClaimUpdate answerInTurn(LockOperation operation) {
         changing.lock();
         try {
-            return TimedWaits.awaitUpdate(
+            return ClaimWaits.awaitUpdate(
                     client, change(operation), hold.handle().driver());
         } finally {
             changing.unlock();

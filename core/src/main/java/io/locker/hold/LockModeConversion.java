@@ -4,7 +4,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.LockMode;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
@@ -23,10 +23,10 @@ final class LockModeConversion {
     private final ClientContext client;
     private final LocalDeadlockDetector deadlocks;
     private final ClientHold hold;
-    private final ClaimUpdateTracker handle;
+    private final ClaimHandle handle;
     private final AtomicBoolean underWay = new AtomicBoolean();
 
-    LockModeConversion(HoldContext context, ClientHold hold, ClaimUpdateTracker handle) {
+    LockModeConversion(HoldContext context, ClientHold hold, ClaimHandle handle) {
         client = context.client();
         deadlocks = context.deadlocks();
         this.hold = hold;
@@ -35,14 +35,14 @@ final class LockModeConversion {
 
     ClientHold upgrade(AcquireOptions options) throws InterruptedException {
         AcquireOptionValidation.checkUpgrade(options, hold.kept());
-        TimedWaits.throwIfInterrupted();
+        ClaimWaits.throwIfInterrupted();
         begin();
         try {
             refuseUnlessUpgradable();
             Optional<Duration> longest = options.waitAtMost();
             ClaimUpdate update = longest.filter(Duration::isZero).isPresent() ? null : awaitUpgrade(longest);
             Optional<ClientHold> upgraded = update == null ? upgradeNow() : Optional.of(hold.converted(update));
-            return upgraded.orElseThrow(() -> TimedWaits.timeout(handle.driver().others(handle), hold));
+            return upgraded.orElseThrow(() -> ClaimWaits.timeout(handle.driver().others(handle), hold));
         } finally {
             underWay.set(false);
         }
@@ -107,17 +107,17 @@ final class LockModeConversion {
                 hold.changes().change(new LockOperation.Convert(handle.id(), LockMode.EXCLUSIVE));
         handle.driver().drive(() -> pending.isDone() || client.time().nanos() - giveUpAt >= 0);
         try {
-            long longAt = client.time().nanos() + TimedWaits.LONG.toNanos();
+            long longAt = client.time().nanos() + ClaimWaits.LONG.toNanos();
             if (giveUpAt - longAt > 0) {
-                ClaimUpdate soon = TimedWaits.awaitInterruptibly(longAt, client.time(), pending);
+                ClaimUpdate soon = ClaimWaits.awaitInterruptibly(longAt, client.time(), pending);
                 if (soon != null) {
                     return soon;
                 }
-                TimedWaits.tellOfWaiting(client.threads(), () -> handle.driver().others(handle), hold);
+                ClaimWaits.tellOfWaiting(client.threads(), () -> handle.driver().others(handle), hold);
             }
-            return TimedWaits.awaitInterruptibly(giveUpAt, client.time(), pending);
+            return ClaimWaits.awaitInterruptibly(giveUpAt, client.time(), pending);
         } catch (InterruptedException e) {
-            ClaimUpdate unused = TimedWaits.awaitUpdate(client, stay(), handle.driver());
+            ClaimUpdate unused = ClaimWaits.awaitUpdate(client, stay(), handle.driver());
             throw e;
         }
     }

@@ -137,7 +137,7 @@ final class MergeQueue {
         ClaimOutcome outcome = claim.outcome().join();
         if (outcome instanceof ClaimOutcome.Granted granted) {
             failures = 0;
-            TurnRequestSender requests = new TurnRequestSender(granted.turn(), claims.time(), claims.workers());
+            TurnWorkExchange requests = new TurnWorkExchange(granted.turn(), claims.time(), claims.workers());
             work(new MergeTurn(granted.turn(), this, requests), next);
         } else if (outcome instanceof ClaimOutcome.Settled settled) {
             failures = 0;

@@ -33,7 +33,7 @@ final class MergeTurn {
 
     private final Turn turn;
     private final MergeQueue queue;
-    private final TurnRequestSender requests;
+    private final TurnWorkExchange requests;
     /** All that was seen in this turn: what comes in two claims, or is seen again, is done once. */
     private final Map<OperationId, EncodedOperation> seen = new HashMap<>();
 
@@ -59,7 +59,7 @@ final class MergeTurn {
         }
     }
 
-    MergeTurn(Turn turn, MergeQueue queue, TurnRequestSender requests) {
+    MergeTurn(Turn turn, MergeQueue queue, TurnWorkExchange requests) {
         this.requests = requests;
         this.turn = turn;
         this.queue = queue;

@@ -5,7 +5,7 @@ import io.locker.service.ServiceMessage.LockDetails;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.statemachine.InboxRequest;
-import io.locker.statemachine.LockDocument;
+import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.OperationContext;
 import io.locker.statemachine.StateMachineLimits;
@@ -32,13 +32,12 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
      * @param dead sessions that are known to be dead; what they have is left out of what is coming
      * @param limits the limits of one lock
      * @return the record as the lock state machine understands it
-     * @throws io.locker.statemachine.UnreadableDocumentException if it was written by something else, or by a later
-     *     version
+     * @throws io.locker.statemachine.UnreadableDataException if it was written by something else, or by a later version
      */
     public static DecodedRecord of(LockName name, LockRecord record, Set<String> dead, StateMachineLimits limits) {
         LockState written = record.document() == null
                 ? new LockState(name)
-                : LockDocument.decode(name, record.document(), record.revision(), record.writtenAt());
+                : LockDocumentCodec.decode(name, record.document(), record.revision(), record.writtenAt());
         return of(written, record, dead, limits);
     }
 

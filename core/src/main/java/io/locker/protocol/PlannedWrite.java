@@ -8,7 +8,7 @@ import io.locker.spi.UncontendedRelease;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Event;
 import io.locker.statemachine.Grant;
-import io.locker.statemachine.LockDocument;
+import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.OperationContext;
 import io.locker.statemachine.Reply;
@@ -166,7 +166,7 @@ final class PlannedWrite {
 
     /** The write that makes the lock as drafted, and wakes whom it concerns. */
     Swap swap(Set<String> own) {
-        String document = state.isIdle() ? null : LockDocument.encode(state);
+        String document = state.isIdle() ? null : LockDocumentCodec.encode(state);
         return new Swap(state.name(), decoded.record().revision(), document, taken(), sessionsToWake(own));
     }
 

@@ -28,7 +28,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     private final PendingOperations pendingOperations;
     private final Set<String> sessions = new TreeSet<>();
     /** What these claims make their lock client look for. */
-    final LockPollSchedule outlook;
+    final LockBlockerWatch outlook;
 
     private @Nullable DecodedRecord seen;
 
@@ -53,7 +53,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     StoreLockClaims(StoreLockSettings settings, PendingOperations pendingOperations, List<ClaimUpdate> updates) {
         super(settings.limits().lock().waiting(), settings.handOvers(), updates);
         this.pendingOperations = pendingOperations;
-        outlook = new LockPollSchedule(settings.pace(), index, sessions);
+        outlook = new LockBlockerWatch(settings.pace(), index, sessions);
     }
 
     void addSession(String session) {

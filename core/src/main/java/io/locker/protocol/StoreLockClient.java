@@ -7,7 +7,7 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.LockRecord;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -173,7 +173,7 @@ public final class StoreLockClient {
         }
         try {
             inFlight = choose(now);
-        } catch (UnreadableDocumentException e) {
+        } catch (UnreadableDataException e) {
             drafted = null;
             failed(unreadable(e), null, now);
         }
@@ -297,7 +297,7 @@ public final class StoreLockClient {
         failures = 0;
         try {
             take(response, draft, now);
-        } catch (UnreadableDocumentException e) {
+        } catch (UnreadableDataException e) {
             failed(unreadable(e), draft, now);
         }
     }
@@ -376,7 +376,7 @@ public final class StoreLockClient {
         }
     }
 
-    private BackendUnavailableException unreadable(UnreadableDocumentException e) {
+    private BackendUnavailableException unreadable(UnreadableDataException e) {
         return new BackendUnavailableException(
                 "The store holds something that is not a lock of this version. name=" + name.value() + " why="
                         + e.getMessage(),

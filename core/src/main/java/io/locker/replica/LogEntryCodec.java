@@ -9,7 +9,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.Demand;
 import io.locker.statemachine.LineCodec;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class LogEntryCodec {
      *
      * @param text its text
      * @return the entry
-     * @throws UnreadableDocumentException if a later version wrote it, or something else; says which
+     * @throws UnreadableDataException if a later version wrote it, or something else; says which
      */
     public static LogEntry decode(String text) {
         String[] lines = text.split("\n", -1);
@@ -98,7 +98,7 @@ public final class LogEntryCodec {
             }
             return builder.build();
         } catch (IllegalArgumentException e) {
-            throw new UnreadableDocumentException("The entry cannot be read. why=\"" + e.getMessage() + "\"", e);
+            throw new UnreadableDataException("The entry cannot be read. why=\"" + e.getMessage() + "\"", e);
         }
     }
 

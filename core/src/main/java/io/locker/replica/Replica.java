@@ -9,7 +9,7 @@ import io.locker.statemachine.LockTable;
 import io.locker.statemachine.LockTable.CommandResult;
 import io.locker.statemachine.Reply;
 import io.locker.statemachine.TableSnapshot;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -72,7 +72,7 @@ public final class Replica {
      * @param settings how to work
      * @param snapshot the snapshot
      * @return a replica that goes on behind the snapshot's index
-     * @throws UnreadableDocumentException if it is damaged, or a later version wrote it
+     * @throws UnreadableDataException if it is damaged, or a later version wrote it
      * @throws DivergedException if the table that was read has not the digest that the snapshot says
      */
     public static Replica of(ParticipantSettings settings, Snapshot snapshot) {
@@ -93,7 +93,7 @@ public final class Replica {
             replica.digests.put(snapshot.index(), digest);
             return replica;
         } catch (IllegalArgumentException e) {
-            throw new UnreadableDocumentException("The snapshot cannot be read. why=\"" + e.getMessage() + "\"", e);
+            throw new UnreadableDataException("The snapshot cannot be read. why=\"" + e.getMessage() + "\"", e);
         }
     }
 
@@ -171,7 +171,7 @@ public final class Replica {
      *
      * @param entry an entry behind all that were applied
      * @return what came of it
-     * @throws UnreadableDocumentException if a later version wrote the entry, or something else; nothing was applied
+     * @throws UnreadableDataException if a later version wrote the entry, or something else; nothing was applied
      * @throws DivergedException if the entry says that others have another table
      */
     public AppliedEntry apply(Entry entry) {

@@ -57,8 +57,8 @@ public sealed interface ServiceMessage {
      * A lock as it is now.
      *
      * @param id which call it answers
-     * @param document the lock as {@link io.locker.statemachine.LockDocument} writes it, with the first of those who
-     *     wait; empty if it is idle
+     * @param document the lock as {@link io.locker.statemachine.LockDocumentCodec} writes it, with the first of those
+     *     who wait; empty if it is idle
      * @param waiting how many wait in all
      * @param now the time of the service in microseconds
      */

@@ -95,7 +95,7 @@ public sealed interface InboxRequest {
      *
      * @param text one line
      * @return the request
-     * @throws UnreadableDocumentException if this version of Locker knows no such request
+     * @throws UnreadableDataException if this version of Locker knows no such request
      */
     static InboxRequest decode(String text) {
         try {
@@ -104,7 +104,7 @@ public sealed interface InboxRequest {
             reader.end();
             return request;
         } catch (IllegalArgumentException e) {
-            throw new UnreadableDocumentException(
+            throw new UnreadableDataException(
                     "The request cannot be read. why=\"" + e.getMessage() + "\" text=" + text, e);
         }
     }

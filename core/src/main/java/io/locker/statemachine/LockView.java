@@ -25,7 +25,7 @@ public abstract sealed class LockView permits LockStateMutations {
     record Waiter(Claim claim, long number) {}
 
     final LockName name;
-    final Holders holders;
+    final LockGrants holders;
 
     final WaitQueue<ClaimId, Waiter> queue;
 
@@ -42,13 +42,13 @@ public abstract sealed class LockView permits LockStateMutations {
 
     LockView(LockName name) {
         this.name = name;
-        holders = new Holders();
+        holders = new LockGrants();
         queue = new WaitQueue<>(Waiter::number);
     }
 
     LockView(LockView other) {
         name = other.name;
-        holders = new Holders(other.holders);
+        holders = new LockGrants(other.holders);
         queue = new WaitQueue<>(other.queue);
         other.notes.forEach(this::note);
         upgrading = other.upgrading;

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The text of a whole table, line by line: a first line with the version, the clock, the sessions with the replies they
- * may ask for again, and the locks with the facts of their {@linkplain LockDocument documents}. The last line says how
- * many there were, so that a torn snapshot is noticed.
+ * may ask for again, and the locks with the facts of their {@linkplain LockDocumentCodec documents}. The last line says
+ * how many there were, so that a torn snapshot is noticed.
  *
  * <pre>
  * locker-table 1
@@ -118,7 +118,7 @@ public final class TableSnapshot {
 
     private static void writeLock(LockView lock, LineCodec.Writer out) {
         out.fact("lock").word(lock.name().value()).end();
-        LockDocument.writeFacts(lock, out);
+        LockDocumentCodec.writeFacts(lock, out);
     }
 
     private static void writeEnd(long lines, LineCodec.Writer out) {
@@ -174,8 +174,8 @@ public final class TableSnapshot {
      * @param lines what {@link #write} wrote
      * @param limits how much the table may take
      * @return a table that goes on as the one that was written
-     * @throws UnreadableDocumentException if the snapshot is of another version, is not complete, has something unknown
-     *     to this version, or contradicts itself
+     * @throws UnreadableDataException if the snapshot is of another version, is not complete, has something unknown to
+     *     this version, or contradicts itself
      */
     public static LockTable read(Iterator<String> lines, StateMachineLimits limits) {
         return read(lines, limits, line -> {});
@@ -188,8 +188,8 @@ public final class TableSnapshot {
      * @param limits how much the table may take
      * @param again takes one line after the other of those that {@link #write} gives of the table that is returned
      * @return a table that goes on as the one that was written
-     * @throws UnreadableDocumentException if the snapshot is of another version, is not complete, has something unknown
-     *     to this version, or contradicts itself
+     * @throws UnreadableDataException if the snapshot is of another version, is not complete, has something unknown to
+     *     this version, or contradicts itself
      */
     public static LockTable read(Iterator<String> lines, StateMachineLimits limits, Consumer<String> again) {
         TableBuilder builder = new TableBuilder(limits, again);
@@ -201,7 +201,7 @@ public final class TableSnapshot {
             }
             return builder.build();
         } catch (IllegalArgumentException e) {
-            throw new UnreadableDocumentException(
+            throw new UnreadableDataException(
                     "The snapshot cannot be read. why=\"" + e.getMessage() + "\" line=" + (line + 1), e);
         }
     }
@@ -282,7 +282,7 @@ public final class TableSnapshot {
         private final LineCodec.Writer again;
         private @Nullable LockTable table;
         private @Nullable Session session;
-        private LockDocument.@Nullable Builder lock;
+        private LockDocumentCodec.@Nullable Builder lock;
         private boolean complete;
 
         TableBuilder(StateMachineLimits limits, Consumer<String> again) {
@@ -365,7 +365,7 @@ public final class TableSnapshot {
         private void beginLock(LockName name) {
             endSession();
             endLock();
-            lock = new LockDocument.Builder(name, this::own);
+            lock = new LockDocumentCodec.Builder(name, this::own);
         }
 
         private void readFact(String kind, LineCodec.Reader in) {

@@ -238,7 +238,7 @@ final class WaitGraph {
 
         /** Returns whether a claim is granted sooner or later although these actors never let anything go. */
         private boolean canBeGranted(WaitingClaim want, Set<String> stuck) {
-            Holders staying = new Holders();
+            LockGrants staying = new LockGrants();
             for (Grant grant : want.lock().holders.living()) {
                 boolean own = want.upgrade() && grant.claim().id().equals(want.id());
                 if (!own && stuck.contains(grant.claim().origin().actor())) {

@@ -21,7 +21,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Event;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.Reply;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import io.locker.tableclient.LogOutbox.SentEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -285,7 +285,7 @@ public final class LogParticipant {
             if (member.loaded(newest, madeAt)) {
                 chores.begin(member.replica(), now);
             }
-        } catch (UnreadableDocumentException | DivergedException e) {
+        } catch (UnreadableDataException | DivergedException e) {
             stop(e);
         }
     }
@@ -355,7 +355,7 @@ public final class LogParticipant {
             case NEXT -> {
                 try {
                     apply(member.replica().apply(entry), now);
-                } catch (UnreadableDocumentException | DivergedException e) {
+                } catch (UnreadableDataException | DivergedException e) {
                     stop(e);
                 }
             }

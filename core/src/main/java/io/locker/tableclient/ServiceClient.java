@@ -75,7 +75,7 @@ public final class ServiceClient {
     private final long requestTimeout;
     private final PendingRequests requests = new PendingRequests();
     private final ServiceOutbox outbox = new ServiceOutbox(requests);
-    private final ServiceClaimStatus ground = new ServiceClaimStatus();
+    private final ServiceClaimStatusSource ground = new ServiceClaimStatusSource();
     private final List<ClaimUpdate> updates = new ArrayList<>();
     private final List<AnsweredQuestion> answers = new ArrayList<>();
     private final TableClaims claims;
@@ -117,7 +117,7 @@ public final class ServiceClient {
 
     /**
      * Takes a question of a session: to be opened, kept alive or closed. It is answered by {@link CommandExecuted},
-     * which {@link ServiceMessageFactory#seen} understands, or {@link Failed}.
+     * which {@link ServiceMessageTranslator#seen} understands, or {@link Failed}.
      *
      * @param request the question
      * @return a ticket for the answer
@@ -357,7 +357,7 @@ public final class ServiceClient {
 
     private void looked(PendingBreak breaking, Response answer) {
         if (answer instanceof LockInspected looked && breaking.token == 0) {
-            breaking.token = SessionCommandTranslator.token(ServiceMessageFactory.lock(breaking.name, looked));
+            breaking.token = SessionCommandTranslator.token(ServiceMessageTranslator.lock(breaking.name, looked));
             if (breaking.token != 0) {
                 outbox.again(breaking);
                 return;
@@ -478,7 +478,7 @@ public final class ServiceClient {
      * @return the claims in order: the first of them, if there are more than a service shows
      */
     public List<Claim> waitingWork(LockName name, LockInspected looked) {
-        return requests.unsettledWork(ServiceMessageFactory.lock(name, looked));
+        return requests.unsettledWork(ServiceMessageTranslator.lock(name, looked));
     }
 
     /**

@@ -281,7 +281,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     void sees(ClaimId owner, LockInspected looked) {
         TableClaim claim = of(owner);
         if (claim != null) {
-            LockView lock = ServiceMessageFactory.lock(claim.name(), looked);
+            LockView lock = ServiceMessageTranslator.lock(claim.name(), looked);
             int shown = lock.queue().size();
             int behind = Math.max(shown, Math.min(claim.inFront(), looked.waiting() - 1));
             claim.moveTo(lock.position(claim.id()).orElse(shown >= looked.waiting() ? 0 : behind));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.driver.BackendAdapter;
-import io.locker.driver.ClaimUpdateTracker;
+import io.locker.driver.ClaimHandle;
 import io.locker.driver.SessionDriver;
 import io.locker.memory.MemoryBackendProvider;
 import io.locker.protocol.ClaimUpdate;
@@ -62,7 +62,7 @@ class WaitingWorkTest {
     private static final class Ask {
         private final CompletableFuture<ClaimUpdate> answer = new CompletableFuture<>();
         private final CompletableFuture<ClaimUpdate> queued = new CompletableFuture<>();
-        private final ClaimUpdateTracker handle;
+        private final ClaimHandle handle;
 
         Ask(LockClient client, String work) {
             BackendAdapter adapter = client.adapterOf(NAME);
@@ -94,7 +94,7 @@ class WaitingWorkTest {
         far.queued.get(20, TimeUnit.SECONDS);
         Ask last = new Ask(client(scheme, "b"), "add 4");
         last.queued.get(20, TimeUnit.SECONDS);
-        ClaimUpdateTracker own = holder.handle;
+        ClaimHandle own = holder.handle;
 
         assertThat(settles(own, Map.of(near.handle.id(), "3"))).startsWith("add 2");
         assertThat(settles(own, Map.of(far.handle.id(), "6"))).containsExactly("add 3", "add 4");
@@ -109,7 +109,7 @@ class WaitingWorkTest {
     }
 
     /** Hands results over, and returns the work that waited before. */
-    private static List<String> settles(ClaimUpdateTracker own, Map<ClaimId, String> results) throws Exception {
+    private static List<String> settles(ClaimHandle own, Map<ClaimId, String> results) throws Exception {
         List<Claim> waiting = own.driver().waitingWork(own);
         CompletableFuture<ClaimUpdate> settled = own.change(new LockOperation.Settle(own.id(), results));
         own.driver().drive(settled::isDone);
@@ -117,7 +117,7 @@ class WaitingWorkTest {
         return waiting.stream().map(Claim::payload).toList();
     }
 
-    private static void release(ClaimUpdateTracker own) throws Exception {
+    private static void release(ClaimHandle own) throws Exception {
         own.driver().want(new LockOperation.Release(own.id(), 0));
         own.driver().drive(own.end()::isDone);
         assertThat(own.end().get(20, TimeUnit.SECONDS)).isEqualTo(new ClaimUpdate.Released(own.id(), true));

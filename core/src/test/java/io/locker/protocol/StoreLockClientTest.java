@@ -14,7 +14,7 @@ import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Demand;
 import io.locker.statemachine.InboxRequest;
-import io.locker.statemachine.LockDocument;
+import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.OperationContext;
 import io.locker.statemachine.StateMachineLimits;
@@ -76,11 +76,12 @@ class StoreLockClientTest {
         for (ClaimId id : claims) {
             state.acquire(Claim.of(id, Demand.exclusive(), ClaimOrigin.NONE), OperationContext.atStore(0, LIMITS));
         }
-        return new LockRecord(revision, 0, LockDocument.encode(state), List.of(), 0);
+        return new LockRecord(revision, 0, LockDocumentCodec.encode(state), List.of(), 0);
     }
 
     private static List<ClaimId> claimsIn(@Nullable String document) {
-        return LockDocument.decode(NAME, Objects.requireNonNull(document), 1, 0).claims();
+        return LockDocumentCodec.decode(NAME, Objects.requireNonNull(document), 1, 0)
+                .claims();
     }
 
     @Nested
@@ -433,7 +434,7 @@ class StoreLockClientTest {
             if (upgrading) {
                 state.convert(OWN, LockMode.EXCLUSIVE, context);
             }
-            return new LockRecord(revision, 0, LockDocument.encode(state), List.of(), 0);
+            return new LockRecord(revision, 0, LockDocumentCodec.encode(state), List.of(), 0);
         }
 
         @Test
@@ -452,7 +453,7 @@ class StoreLockClientTest {
 
             Swap kept = writes();
 
-            LockState written = LockDocument.decode(NAME, Objects.requireNonNull(kept.document()), 7, 0);
+            LockState written = LockDocumentCodec.decode(NAME, Objects.requireNonNull(kept.document()), 7, 0);
             assertThat(written.upgrading()).isEmpty();
             assertThat(written.grant(OWN).orElseThrow().claim().demand().mode()).isEqualTo(LockMode.UPDATE);
         }

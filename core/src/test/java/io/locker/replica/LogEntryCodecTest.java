@@ -12,7 +12,7 @@ import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.Demand;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +67,7 @@ final class LogEntryCodecTest {
     @Test
     void anotherVersionIsNamed() {
         assertThatThrownBy(() -> LogEntryCodec.decode("locker-log 2 w 1\nbeat s1"))
-                .isInstanceOf(UnreadableDocumentException.class)
+                .isInstanceOf(UnreadableDataException.class)
                 .hasMessageContaining("version=2")
                 .hasMessageContaining("known=1");
     }
@@ -75,12 +75,12 @@ final class LogEntryCodecTest {
     @Test
     void whatIsUnknownIsRefused() {
         assertThatThrownBy(() -> LogEntryCodec.decode("hello"))
-                .isInstanceOf(UnreadableDocumentException.class)
+                .isInstanceOf(UnreadableDataException.class)
                 .hasMessageContaining("It was not written by this version of Locker. begins=hello");
         assertThatThrownBy(() -> LogEntryCodec.decode("locker-log 1 w 1\ndance s1"))
-                .isInstanceOf(UnreadableDocumentException.class)
+                .isInstanceOf(UnreadableDataException.class)
                 .hasMessageContaining("There is no such command in this version. command=dance");
         assertThatThrownBy(() -> LogEntryCodec.decode("locker-log 1 w 1\nbeat s1 twice"))
-                .isInstanceOf(UnreadableDocumentException.class);
+                .isInstanceOf(UnreadableDataException.class);
     }
 }

@@ -59,7 +59,7 @@ final class LockComparison {
             Invariants.check(lock);
             require(expected, actual);
         }
-        lock = LockDocument.decode(ClaimFixtures.NAME, LockDocument.encode(lock), revision, now);
+        lock = LockDocumentCodec.decode(ClaimFixtures.NAME, LockDocumentCodec.encode(lock), revision, now);
         Invariants.check(lock);
         model.stamp(revision * 1024);
         require(model.picture(), NaiveLock.picture(lock));

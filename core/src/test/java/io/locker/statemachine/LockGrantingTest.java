@@ -47,7 +47,7 @@ class LockGrantingTest {
 
             assertThat(lock.release("a1")).isEqualTo(Reply.RELEASED);
             assertThat(lock.state().isIdle()).isTrue();
-            assertThat(LockDocument.encode(lock.state())).isEqualTo("locker 1\n");
+            assertThat(LockDocumentCodec.encode(lock.state())).isEqualTo("locker 1\n");
         }
 
         @Test

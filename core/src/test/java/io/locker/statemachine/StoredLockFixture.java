@@ -47,7 +47,7 @@ final class StoredLockFixture {
         Reply reply = operation.apply(context);
         Invariants.check(lock);
         revision++;
-        lock = LockDocument.decode(ClaimFixtures.NAME, LockDocument.encode(lock), revision, now);
+        lock = LockDocumentCodec.decode(ClaimFixtures.NAME, LockDocumentCodec.encode(lock), revision, now);
         Invariants.check(lock);
         events.clear();
         events.addAll(context.events());

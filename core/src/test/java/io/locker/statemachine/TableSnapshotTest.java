@@ -261,7 +261,7 @@ class TableSnapshotTest {
         void isRefusedWithOneClearSentence(String text, String why, int line) {
             assertThatThrownBy(() -> TableSnapshot.read(
                             Arrays.asList(text.split(";")).iterator(), StateMachineLimits.defaults()))
-                    .isInstanceOf(UnreadableDocumentException.class)
+                    .isInstanceOf(UnreadableDataException.class)
                     .hasMessage("The snapshot cannot be read. why=\"" + why + "\" line=" + line);
         }
     }

@@ -71,7 +71,7 @@ final class ServiceClientFixture {
     /** Applies a command, and tells those whom it concerns. */
     CommandResult apply(Command command) {
         CommandResult step = table.apply(now / 1_000, command);
-        new ServiceMessageFactory(table).happened(command, step).forEach(word -> {
+        new ServiceMessageTranslator(table).happened(command, step).forEach(word -> {
             Client client = told.get(word.event().session());
             if (client != null) {
                 client.heard.add(word);
@@ -145,7 +145,7 @@ final class ServiceClientFixture {
         }
 
         private void take(ServiceCall call) {
-            ServiceMessageFactory words = new ServiceMessageFactory(table);
+            ServiceMessageTranslator words = new ServiceMessageTranslator(table);
             if (call instanceof ServiceCall.ResumeSession resume) {
                 told.put(resume.session(), this);
                 heard.add(words.resumed(resume.id(), resume.session()));
@@ -170,7 +170,7 @@ final class ServiceClientFixture {
             }
             int before = heard.size();
             CommandResult step = ServiceClientFixture.this.apply(command);
-            heard.add(before, new ServiceMessageFactory(table).replied(carry.id(), command, step));
+            heard.add(before, new ServiceMessageTranslator(table).replied(carry.id(), command, step));
         }
 
         /** The line ends; what was said and not heard is lost. */

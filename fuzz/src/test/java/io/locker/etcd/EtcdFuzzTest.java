@@ -40,7 +40,7 @@ class EtcdFuzzTest {
         }
         EtcdLockKeys.lockName(text).ifPresent(name -> assertThat(text).startsWith(name.value()));
         try {
-            EtcdResponse response = EtcdHttpTransport.interpret(200, text);
+            EtcdJsonObject response = EtcdHttpTransport.interpret(200, text);
             EtcdLockKeys keys = new EtcdLockKeys("a");
             assertThat(keys.record(response.list("kvs")).inbox())
                     .hasSizeLessThanOrEqualTo(response.list("kvs").size());

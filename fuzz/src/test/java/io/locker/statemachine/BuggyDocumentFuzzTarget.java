@@ -19,6 +19,6 @@ class BuggyDocumentFuzzTarget {
     void areReadOrRefused(byte[] bytes) {
         DocumentChecks.document(
                 new String(bytes, StandardCharsets.UTF_8),
-                lock -> LockDocument.encode(lock).replaceAll("upgrade .*\n", ""));
+                lock -> LockDocumentCodec.encode(lock).replaceAll("upgrade .*\n", ""));
     }
 }

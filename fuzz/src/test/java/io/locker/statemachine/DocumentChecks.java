@@ -17,14 +17,15 @@ final class DocumentChecks {
     static void document(String text, Function<LockState, String> writer) {
         String first;
         try {
-            first = writer.apply(LockDocument.decode(NAME, text, 7, 8));
-        } catch (UnreadableDocumentException e) {
+            first = writer.apply(LockDocumentCodec.decode(NAME, text, 7, 8));
+        } catch (UnreadableDataException e) {
             RefusalChecks.check(e);
             return;
         }
         RefusalChecks.checkSame(kinds(text), kinds(first));
-        RefusalChecks.checkSame(first, writer.apply(LockDocument.decode(NAME, first, 9, 10)));
-        RefusalChecks.checkSame(first, LockDocument.renamed(first, UnaryOperator.identity(), UnaryOperator.identity()));
+        RefusalChecks.checkSame(first, writer.apply(LockDocumentCodec.decode(NAME, first, 9, 10)));
+        RefusalChecks.checkSame(
+                first, LockDocumentCodec.renamed(first, UnaryOperator.identity(), UnaryOperator.identity()));
     }
 
     /** Which facts there are; a drawn number of 0 may be left out. */
@@ -39,7 +40,7 @@ final class DocumentChecks {
         InboxRequest read;
         try {
             read = InboxRequest.decode(text);
-        } catch (UnreadableDocumentException e) {
+        } catch (UnreadableDataException e) {
             RefusalChecks.check(e);
             return;
         }

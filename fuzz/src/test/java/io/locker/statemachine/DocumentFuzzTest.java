@@ -33,7 +33,7 @@ class DocumentFuzzTest {
         assertThat(seeds)
                 .filteredOn(seed -> seed.startsWith("locker"))
                 .hasSize(2)
-                .allSatisfy(seed -> LockDocument.decode(DocumentChecks.NAME, seed, 7, 8));
+                .allSatisfy(seed -> LockDocumentCodec.decode(DocumentChecks.NAME, seed, 7, 8));
         assertThat(seeds)
                 .filteredOn(seed -> !seed.startsWith("locker"))
                 .hasSize(3)
@@ -44,7 +44,7 @@ class DocumentFuzzTest {
     @FuzzTest
     void areReadOrRefused(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
-        DocumentChecks.document(text, LockDocument::encode);
+        DocumentChecks.document(text, LockDocumentCodec::encode);
         DocumentChecks.request(text);
     }
 }

@@ -40,7 +40,7 @@ class SnapshotFuzzTest {
         LockTable table;
         try {
             table = read(bytes);
-        } catch (UnreadableDocumentException e) {
+        } catch (UnreadableDataException e) {
             RefusalChecks.check(e);
             return;
         }

@@ -9,7 +9,7 @@ import io.locker.server.engine.ServerStatus;
 import io.locker.server.http.HttpLimits;
 import io.locker.server.log.LogException;
 import io.locker.server.log.ReplicatedLog;
-import io.locker.server.raft.RaftLog;
+import io.locker.server.raft.RaftReplicatedLog;
 import io.locker.server.raft.RaftSettings;
 import io.locker.spi.TimeSource;
 import java.nio.file.Files;
@@ -101,7 +101,7 @@ public final class LockerServer implements AutoCloseable {
         RaftSettings raft = raft(config);
         return new ServerEngine(
                 new EngineSettings(name, config.self().toString(), config.limits(), HAND_OVER),
-                machine -> RaftLog.open(raft, protection.peers(), machine, metrics),
+                machine -> RaftReplicatedLog.open(raft, protection.peers(), machine, metrics),
                 TimeSource.system(),
                 LockerServer::timeOfDay);
     }
@@ -127,9 +127,9 @@ public final class LockerServer implements AutoCloseable {
      */
     public static void restore(Path file, ServerConfig config) {
         Backup.InitialLogState beginning = Files.isDirectory(file)
-                ? NodeDataSalvage.read(machine -> RaftLog.read(file, machine))
+                ? NodeDataSalvage.read(machine -> RaftReplicatedLog.read(file, machine))
                 : Backup.read(file);
-        RaftLog.begin(
+        RaftReplicatedLog.begin(
                 raft(config), beginning.position().index(), beginning.position().term(), beginning.image());
     }
 

@@ -8,7 +8,7 @@ import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Entry;
 import io.locker.spi.LogBackend.Snapshot;
 import io.locker.spi.LogBackend.Subscription;
-import io.locker.testkit.server.SkippedTestFailureFilter;
+import io.locker.testkit.server.SkippedTestCleanupInterceptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>A backend extends this class in its own tests and supplies the log.
  */
-@ExtendWith(SkippedTestFailureFilter.class)
+@ExtendWith(SkippedTestCleanupInterceptor.class)
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class LogContract {
     private static final int WRITERS = 4;

@@ -21,8 +21,8 @@ import io.locker.statemachine.Event;
 import io.locker.statemachine.LockView;
 import io.locker.statemachine.Reply;
 import io.locker.statemachine.Reply.Refusal;
-import io.locker.tableclient.ServiceMessageFactory;
-import io.locker.testkit.server.SkippedTestFailureFilter;
+import io.locker.tableclient.ServiceMessageTranslator;
+import io.locker.testkit.server.SkippedTestCleanupInterceptor;
 import io.locker.testkit.service.ManualServiceClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>A service extends this class in its own tests and supplies the way to it.
  */
 @Timeout(180)
-@ExtendWith(SkippedTestFailureFilter.class)
+@ExtendWith(SkippedTestCleanupInterceptor.class)
 public abstract class ServiceContract {
     static final Duration LEASE = Duration.ofSeconds(60);
     static final Duration A_WHILE = Duration.ofMillis(300);
@@ -124,7 +124,7 @@ public abstract class ServiceContract {
     }
 
     LockView seen(LockName name) {
-        return ServiceMessageFactory.lock(name, b.look(name));
+        return ServiceMessageTranslator.lock(name, b.look(name));
     }
 
     static void awaitGrant(ManualServiceClient talk, String session) {
@@ -343,7 +343,7 @@ public abstract class ServiceContract {
 
             LockInspected looked = b.look(name);
 
-            LockView lock = ServiceMessageFactory.lock(name, looked);
+            LockView lock = ServiceMessageTranslator.lock(name, looked);
             assertThat(lock.grants())
                     .singleElement()
                     .satisfies(grant -> assertThat(grant.token()).isEqualTo(token));

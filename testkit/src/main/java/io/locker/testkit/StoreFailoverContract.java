@@ -12,7 +12,7 @@ import io.locker.testkit.check.ObservedHold;
 import io.locker.testkit.check.ResourceAccess;
 import io.locker.testkit.check.TokenOrder;
 import io.locker.testkit.process.RetryingClientOpener;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import io.locker.testkit.server.TestCluster;
 import io.locker.testkit.server.TestServer;
 import java.time.Duration;
@@ -35,7 +35,7 @@ public abstract class StoreFailoverContract {
     private static final Duration RECOVERY = LEASE.plusSeconds(2);
     private static final int CLIENTS = 4;
 
-    private final FencedRegister resource = new FencedRegister();
+    private final MemoryFencedResource resource = new MemoryFencedResource();
     private final Queue<ObservedHold> holds = new ConcurrentLinkedQueue<>();
     private final Map<String, Long> lastGrants = new ConcurrentHashMap<>();
     private volatile boolean ending;

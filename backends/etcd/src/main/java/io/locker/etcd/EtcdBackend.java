@@ -122,7 +122,7 @@ final class EtcdBackend implements StoreBackend {
                 List.of(exists(keys.request(swap.taken().ids().get(0)))),
                 List.of(put(keys.inboxMarker(), new byte[0]), read),
                 List.of(read));
-        EtcdResponse marked = client.callIdempotent(EtcdClient.TXN, mark, deadline);
+        EtcdJsonObject marked = client.callIdempotent(EtcdClient.TXN, mark, deadline);
         LockRecord found = keys.record(marked.rangeResults());
         if (found.revision() != swap.expected() || !swap.taken().fits(found.inbox())) {
             return new SwapResult(false, found);
@@ -138,7 +138,7 @@ final class EtcdBackend implements StoreBackend {
         compares.add(EtcdRequests.modifiedAt(keys.document(), swap.expected()));
         String txn = txn(compares, operations(keys, swap), List.of(get(keys.documentAndInbox())));
         Commit commit = batcher.commit(txn, changed(keys, swap.wake()), deadline);
-        List<EtcdResponse> found = commit.response().rangeResults();
+        List<EtcdJsonObject> found = commit.response().rangeResults();
         return commit.response().flag("succeeded")
                 ? new SwapResult(true, keys.record(swap.document(), commit.revision(), found))
                 : new SwapResult(false, keys.record(found));
@@ -171,11 +171,11 @@ final class EtcdBackend implements StoreBackend {
         boolean fromStart = Arrays.compareUnsigned(after.getBytes(UTF_8), prefix.getBytes(UTF_8)) < 0;
         String from = fromStart ? locks + prefix : new EtcdLockKeys(locks + after).end();
         Set<LockName> names = new LinkedHashSet<>();
-        EtcdResponse page;
+        EtcdJsonObject page;
         do {
             String request = EtcdRequests.listKeys(KeyRange.toEndOfPrefix(from, locks + prefix), KEYS_PER_PAGE);
             page = client.callIdempotent(EtcdClient.RANGE, request, deadline);
-            for (EtcdResponse entry : page.list("kvs")) {
+            for (EtcdJsonObject entry : page.list("kvs")) {
                 EtcdLockKeys.lockName(entry.text("key").substring(locks.length()))
                         .ifPresent(names::add);
                 from = entry.text("key") + "\0";

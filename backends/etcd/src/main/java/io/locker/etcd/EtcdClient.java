@@ -43,7 +43,7 @@ final class EtcdClient implements AutoCloseable {
     static EtcdClient connect(EtcdAddress address, Duration timeout, TimeSource time) {
         EtcdClient client = new EtcdClient(address, timeout, time);
         try {
-            EtcdResponse unused = client.range(EtcdRequests.KeyRange.only(address.prefix() + "/"), client.deadline());
+            EtcdJsonObject unused = client.range(EtcdRequests.KeyRange.only(address.prefix() + "/"), client.deadline());
             return client;
         } catch (RuntimeException e) {
             client.close();
@@ -57,12 +57,12 @@ final class EtcdClient implements AutoCloseable {
     }
 
     /** Reads keys, linearizably. */
-    EtcdResponse range(EtcdRequests.KeyRange keys, long deadline) {
+    EtcdJsonObject range(EtcdRequests.KeyRange keys, long deadline) {
         return callIdempotent(RANGE, EtcdRequests.range(keys), deadline);
     }
 
     /** Sends what does no harm if it is done twice; throws BackendUnavailableException. */
-    EtcdResponse callIdempotent(String path, String json, long deadline) {
+    EtcdJsonObject callIdempotent(String path, String json, long deadline) {
         try {
             return call(path, json, true, deadline);
         } catch (EtcdException e) {
@@ -71,7 +71,7 @@ final class EtcdClient implements AutoCloseable {
     }
 
     /** Has a transaction carried out at most once; throws BackendUnavailableException or OutcomeUnknownException. */
-    EtcdResponse commit(String txn, long deadline) {
+    EtcdJsonObject commit(String txn, long deadline) {
         try {
             return call(TXN, txn, false, deadline);
         } catch (EtcdException e) {
@@ -79,7 +79,7 @@ final class EtcdClient implements AutoCloseable {
         }
     }
 
-    private EtcdResponse call(String path, String json, boolean idempotent, long deadline) throws EtcdException {
+    private EtcdJsonObject call(String path, String json, boolean idempotent, long deadline) throws EtcdException {
         if (time.nanos() - deadline >= 0) {
             throw new BackendUnavailableException("No answer came from etcd in time. address=" + address, null);
         }

@@ -84,7 +84,7 @@ public final class EtcdGuard implements AutoCloseable {
         puts.forEach((key, value) -> changes.add(EtcdRequests.put(key, value)));
         deletes.forEach(key -> changes.add(EtcdRequests.delete(key)));
         String readFence = EtcdRequests.get(EtcdRequests.KeyRange.only(fence));
-        EtcdResponse response = client.commit(
+        EtcdJsonObject response = client.commit(
                 EtcdRequests.txn(List.of(EtcdRequests.valueGreater(fence, token)), List.of(readFence), changes),
                 client.deadline());
         if (response.flag("succeeded")) {

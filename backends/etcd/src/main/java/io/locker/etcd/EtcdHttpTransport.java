@@ -61,7 +61,7 @@ final class EtcdHttpTransport implements AutoCloseable {
         return new Request(endpoint, text.append("\r\n\r\n").append(json).toString());
     }
 
-    EtcdResponse post(Request request, long deadline) throws EtcdException {
+    EtcdJsonObject post(Request request, long deadline) throws EtcdException {
         MessageBuffer body = new MessageBuffer();
         CompletableFuture<Integer> exchange = start(request, body);
         if (!time.await(deadline, exchange)) {
@@ -75,14 +75,14 @@ final class EtcdHttpTransport implements AutoCloseable {
         }
     }
 
-    static EtcdResponse interpret(int status, String body) throws EtcdException {
-        Optional<EtcdResponse> parsed = EtcdResponse.parse(body);
+    static EtcdJsonObject interpret(int status, String body) throws EtcdException {
+        Optional<EtcdJsonObject> parsed = EtcdJsonObject.parse(body);
         if (status == HttpURLConnection.HTTP_OK
                 && parsed.isPresent()
                 && parsed.get().has("header")) {
             return parsed.get();
         }
-        throw EtcdException.ofAnswer(status, parsed.map(EtcdResponse::error).orElse(body));
+        throw EtcdException.ofAnswer(status, parsed.map(EtcdJsonObject::error).orElse(body));
     }
 
     /** Passes on each line of the response as it arrives, until the future is done or cancelled. */

@@ -42,8 +42,8 @@ record EtcdLockKeys(String document) {
     }
 
     /** Makes the record of what a range found. */
-    LockRecord record(List<EtcdResponse> found) {
-        for (EtcdResponse entry : found) {
+    LockRecord record(List<EtcdJsonObject> found) {
+        for (EtcdJsonObject entry : found) {
             if (entry.text("key").equals(document)) {
                 return record(entry.text("value"), entry.number("mod_revision"), found);
             }
@@ -52,7 +52,7 @@ record EtcdLockKeys(String document) {
     }
 
     /** Makes the record of a document, with the requests that a range found. */
-    LockRecord record(@Nullable String text, long revision, List<EtcdResponse> found) {
+    LockRecord record(@Nullable String text, long revision, List<EtcdJsonObject> found) {
         if (text != null && (revision <= 0 || revision >= REVISION_LIMIT)) {
             throw BackendUnavailableException.lasting(
                     "The revision of this etcd does not fit into a token; use another cluster. revision=" + revision,

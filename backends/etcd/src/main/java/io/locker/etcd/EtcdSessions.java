@@ -59,7 +59,7 @@ final class EtcdSessions implements StoreSessions {
         // A lease whose grant is not answered has no key, and expires.
         long lease = client.callIdempotent("/v3/lease/grant", EtcdRequests.grantLease(seconds), deadline)
                 .number("ID");
-        EtcdResponse unused =
+        EtcdJsonObject unused =
                 client.commit(EtcdRequests.txn(List.of(EtcdRequests.putOnLease(key(session.id()), lease))), deadline);
         EtcdWatch watch = new EtcdWatch(client, key(session.id()), listener, watchThread, time);
         own.put(session.id(), new OwnSession(lease, watch));
@@ -79,9 +79,9 @@ final class EtcdSessions implements StoreSessions {
         }
         long deadline = client.deadline();
         while (true) {
-            EtcdResponse renewed =
+            EtcdJsonObject renewed =
                     client.callIdempotent("/v3/lease/keepalive", EtcdRequests.lease(opened.lease()), deadline);
-            EtcdResponse found = client.range(KeyRange.only(key(session)), deadline);
+            EtcdJsonObject found = client.range(KeyRange.only(key(session)), deadline);
             if (term(renewed) != term(found)) {
                 continue;
             }
@@ -95,7 +95,7 @@ final class EtcdSessions implements StoreSessions {
         }
     }
 
-    private static long term(EtcdResponse response) {
+    private static long term(EtcdJsonObject response) {
         return response.object("header").number("raft_term");
     }
 
@@ -103,7 +103,7 @@ final class EtcdSessions implements StoreSessions {
     public void close(String session) {
         forget(session);
         long deadline = client.deadline();
-        for (EtcdResponse found :
+        for (EtcdJsonObject found :
                 client.range(KeyRange.only(key(session)), deadline).list("kvs")) {
             revoke(found.number("lease"), deadline);
         }
@@ -111,7 +111,7 @@ final class EtcdSessions implements StoreSessions {
 
     private void revoke(long lease, long deadline) {
         try {
-            EtcdResponse unused = client.callIdempotent("/v3/lease/revoke", EtcdRequests.lease(lease), deadline);
+            EtcdJsonObject unused = client.callIdempotent("/v3/lease/revoke", EtcdRequests.lease(lease), deadline);
         } catch (BackendUnavailableException e) {
             if (!(e.getCause() instanceof EtcdException why) || why.kind() != EtcdException.Kind.LEASE_NOT_FOUND) {
                 throw e;
@@ -135,7 +135,7 @@ final class EtcdSessions implements StoreSessions {
                 .toList();
         Set<String> living = new HashSet<>();
         for (List<String> chunk : EtcdRequests.chunks(reads)) {
-            EtcdResponse found = client.callIdempotent(EtcdClient.TXN, EtcdRequests.txn(chunk), deadline);
+            EtcdJsonObject found = client.callIdempotent(EtcdClient.TXN, EtcdRequests.txn(chunk), deadline);
             found.rangeResults().forEach(entry -> living.add(entry.text("key")));
         }
         return suspects.stream()

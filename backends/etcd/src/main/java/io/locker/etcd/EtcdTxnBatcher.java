@@ -28,7 +28,7 @@ final class EtcdTxnBatcher {
     private final Set<Pending> queue = new LinkedHashSet<>();
 
     /** The response to one transaction, and the revision of what it wrote. */
-    record Commit(EtcdResponse response, long revision) {}
+    record Commit(EtcdJsonObject response, long revision) {}
 
     private static final class Pending {
         private final String txn;
@@ -116,7 +116,7 @@ final class EtcdTxnBatcher {
 
     private void send(List<Pending> batch, long deadline) {
         if (batch.size() == 1) {
-            EtcdResponse response = client.commit(batch.get(0).txn, deadline);
+            EtcdJsonObject response = client.commit(batch.get(0).txn, deadline);
             batch.get(0).commit = new Commit(response, response.revision());
             return;
         }
@@ -124,8 +124,8 @@ final class EtcdTxnBatcher {
         batch.forEach(each -> operations.add(EtcdRequests.nested(each.txn)));
         // A put that is not nested makes sure that etcd holds the batch against its quota and the user's permissions.
         operations.add(EtcdRequests.put(batchKey, new byte[0]));
-        EtcdResponse response = client.commit(EtcdRequests.txn(operations), deadline);
-        List<EtcdResponse> results = response.list("responses");
+        EtcdJsonObject response = client.commit(EtcdRequests.txn(operations), deadline);
+        List<EtcdJsonObject> results = response.list("responses");
         for (int i = 0; i < Math.min(batch.size(), results.size()); i++) {
             batch.get(i).commit = new Commit(results.get(i).object("response_txn"), response.revision());
         }

@@ -64,7 +64,7 @@ final class EtcdWatch {
     private void connect() {
         try {
             stream = client.watch(
-                    key, line -> execute(() -> EtcdResponse.parse(line).ifPresent(this::receive)));
+                    key, line -> execute(() -> EtcdJsonObject.parse(line).ifPresent(this::receive)));
         } catch (BackendUnavailableException closed) {
             return;
         }
@@ -72,7 +72,7 @@ final class EtcdWatch {
                 execute(() -> time.at(time.nanos() + RETRY, () -> execute(this::connect))));
     }
 
-    private void receive(EtcdResponse message) {
+    private void receive(EtcdJsonObject message) {
         if (message.flag("canceled") || !message.has("header")) {
             stream.cancel(true);
             return;
@@ -81,7 +81,7 @@ final class EtcdWatch {
         if (message.flag("created") && !started.complete(true)) {
             listener.gap();
         }
-        for (EtcdResponse event : message.list("events")) {
+        for (EtcdJsonObject event : message.list("events")) {
             EtcdLockKeys.lockName(event.object("kv").text("value")).ifPresent(listener::wake);
         }
     }

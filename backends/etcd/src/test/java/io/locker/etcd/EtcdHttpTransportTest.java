@@ -41,9 +41,9 @@ final class EtcdHttpTransportTest {
         server.close();
     }
 
-    private Future<EtcdResponse> post() {
+    private Future<EtcdJsonObject> post() {
         long deadline = time.nanos() + TIMEOUT.toNanos();
-        FutureTask<EtcdResponse> call = new FutureTask<>(() -> transport.post(request, deadline));
+        FutureTask<EtcdJsonObject> call = new FutureTask<>(() -> transport.post(request, deadline));
         EtcdHttpTransport.daemon(call, "caller").start();
         return call;
     }
@@ -58,7 +58,7 @@ final class EtcdHttpTransportTest {
     }
 
     private Socket postOnNewConnection(String response) throws Exception {
-        Future<EtcdResponse> call = post();
+        Future<EtcdJsonObject> call = post();
         Socket connection = answer(server.accept(), response);
         assertThat(Await.get(call).has("header")).isTrue();
         return connection;
@@ -71,7 +71,7 @@ final class EtcdHttpTransportTest {
     @Test
     void aConnectionIsUsedAgainUntilTheTransportCloses() throws Exception {
         try (Socket connection = postOnNewConnection(OK)) {
-            Future<EtcdResponse> second = post();
+            Future<EtcdJsonObject> second = post();
             answer(connection, OK);
             assertThat(Await.get(second).has("header")).isTrue();
 
@@ -111,7 +111,7 @@ final class EtcdHttpTransportTest {
 
     @Test
     void aTimeoutClosesTheConnectionAndLeavesTheOutcomeUnknown() throws Exception {
-        Future<EtcdResponse> call = post();
+        Future<EtcdJsonObject> call = post();
         try (Socket connection = answer(server.accept(), "")) {
             Await.until("the timeout", () -> {
                 time.advance(TIMEOUT);

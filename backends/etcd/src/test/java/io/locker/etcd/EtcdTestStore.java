@@ -123,7 +123,7 @@ final class EtcdTestStore implements StoreSubject {
     }
 
     /** Calls etcd's API directly; single quotation marks stand for double ones. */
-    EtcdResponse call(String method, String json) {
+    EtcdJsonObject call(String method, String json) {
         if (console == null) {
             console = EtcdClient.connect(EtcdAddress.of(BackendUri.parse(url)), Await.SOON, TimeSource.system());
         }
@@ -131,7 +131,7 @@ final class EtcdTestStore implements StoreSubject {
     }
 
     /** All keys and values that begin with a text behind the path. */
-    List<EtcdResponse> entries(String prefix) {
+    List<EtcdJsonObject> entries(String prefix) {
         return call("kv/range", EtcdRequests.range(EtcdRequests.KeyRange.toEndOfPrefix(path + prefix, path + prefix)))
                 .list("kvs");
     }

@@ -13,7 +13,7 @@ import io.locker.spi.LogBackend.Entry;
 import io.locker.spi.LogBackend.Snapshot;
 import io.locker.spi.LogBackend.Subscription;
 import io.locker.statemachine.Grant;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -47,7 +47,7 @@ final class FencedWriteReader implements KafkaSubscription.RecordListener {
         }
         try {
             replica.apply(entry);
-        } catch (UnreadableDocumentException | DivergedException e) {
+        } catch (UnreadableDataException | DivergedException e) {
             ended(new BackendUnavailableException("The log cannot be read any further. index=" + entry.index(), e));
         }
     }

@@ -33,7 +33,7 @@ final class RabbitBackend implements LogBackend {
     private final TimeSource time;
     private final long timeout;
     private final ReentrantLock connecting = new ReentrantLock();
-    private volatile @Nullable RabbitConnection link;
+    private volatile @Nullable RabbitLogConnection link;
     private volatile boolean closed;
     private long lastMade;
     private int failures;
@@ -62,8 +62,8 @@ final class RabbitBackend implements LogBackend {
         return time.nanos() + timeout;
     }
 
-    private RabbitConnection link(long deadline) {
-        RabbitConnection present = link;
+    private RabbitLogConnection link(long deadline) {
+        RabbitLogConnection present = link;
         if (present != null && present.isAlive() && !closed) {
             return present;
         }
@@ -77,11 +77,11 @@ final class RabbitBackend implements LogBackend {
         }
     }
 
-    private RabbitConnection connected(long deadline) {
+    private RabbitLogConnection connected(long deadline) {
         if (closed) {
             throw new BackendUnavailableException("The client of RabbitMQ is closed.", null);
         }
-        RabbitConnection present = link;
+        RabbitLogConnection present = link;
         if (present != null && present.isAlive()) {
             return present;
         }
@@ -90,7 +90,7 @@ final class RabbitBackend implements LogBackend {
             throw new BackendUnavailableException(String.valueOf(before.getMessage()), before);
         }
         try {
-            RabbitConnection made = RabbitConnection.open(network, lastMade, deadline);
+            RabbitLogConnection made = RabbitLogConnection.open(network, lastMade, deadline);
             lastMade = Math.max(lastMade, made.logCreatedAt());
             link = made;
             failures = 0;
@@ -125,7 +125,7 @@ final class RabbitBackend implements LogBackend {
             throw new BackendUnavailableException("The log has no such entry. index=" + from + " first=1", null);
         }
         long deadline = deadline();
-        RabbitConnection present = link(deadline);
+        RabbitLogConnection present = link(deadline);
         try {
             long end = from - 1 <= present.highest() ? from : present.append(Kind.PROBE, "", deadline) + 1;
             return RabbitSubscription.begin(present, from - 1, end, follower);
@@ -142,7 +142,7 @@ final class RabbitBackend implements LogBackend {
     @Override
     public void save(Snapshot snapshot) {
         long deadline = deadline();
-        RabbitConnection present = link(deadline);
+        RabbitLogConnection present = link(deadline);
         List<String> parts = RabbitSnapshots.parts(snapshot.text());
         if (snapshot.text().length() > present.maxBytes() / 3) {
             throw new BackendUnavailableException(
@@ -158,7 +158,7 @@ final class RabbitBackend implements LogBackend {
     @Override
     public Optional<Snapshot> newest() {
         long deadline = deadline();
-        RabbitConnection present = link(deadline);
+        RabbitLogConnection present = link(deadline);
         try {
             return RabbitSnapshots.newest(present, present.append(Kind.PROBE, "", deadline), deadline);
         } catch (IOException | ShutdownSignalException e) {
@@ -176,7 +176,7 @@ final class RabbitBackend implements LogBackend {
         closed = true;
         connecting.lock();
         try {
-            RabbitConnection present = link;
+            RabbitLogConnection present = link;
             if (present != null) {
                 present.close();
             }

@@ -23,11 +23,11 @@ final class RabbitSnapshots {
 
     private static final int MORE = 6;
 
-    private final RabbitConnection link;
+    private final RabbitLogConnection link;
     private final long deadline;
     private @Nullable Snapshot newest;
 
-    private RabbitSnapshots(RabbitConnection link, long deadline) {
+    private RabbitSnapshots(RabbitLogConnection link, long deadline) {
         this.link = link;
         this.deadline = deadline;
     }
@@ -52,7 +52,7 @@ final class RabbitSnapshots {
      *
      * @param end the offset of a message; what lies behind it is left out
      */
-    static Optional<Snapshot> newest(RabbitConnection link, long end, long deadline) throws IOException {
+    static Optional<Snapshot> newest(RabbitLogConnection link, long end, long deadline) throws IOException {
         return new RabbitSnapshots(link, deadline).find(end);
     }
 
@@ -84,7 +84,7 @@ final class RabbitSnapshots {
     private void look(long begin, long end) throws IOException {
         Map<String, List<String>> incomplete = new HashMap<>();
         try (RabbitStreamReader reading = RabbitStreamReader.from(link, begin, link::seen)) {
-            Arrival arrival = RabbitConnection.take(reading, link, deadline);
+            Arrival arrival = RabbitLogConnection.take(reading, link, deadline);
             while (true) {
                 RabbitMessage message = arrival.message();
                 if (message != null && message.kind() == Kind.PART && message.made() == link.logCreatedAt()) {
@@ -93,7 +93,7 @@ final class RabbitSnapshots {
                 if (arrival.offset() >= end) {
                     return;
                 }
-                arrival = RabbitConnection.take(reading, link, deadline);
+                arrival = RabbitLogConnection.take(reading, link, deadline);
             }
         }
     }
@@ -119,7 +119,7 @@ final class RabbitSnapshots {
     /** Says whether the entry at which a snapshot was taken is still there; then all behind it are too. */
     private boolean hasEntry(long index) throws IOException {
         try (RabbitStreamReader reading = RabbitStreamReader.from(link, index - 1, link::seen)) {
-            return RabbitConnection.take(reading, link, deadline).offset() == index - 1;
+            return RabbitLogConnection.take(reading, link, deadline).offset() == index - 1;
         }
     }
 }

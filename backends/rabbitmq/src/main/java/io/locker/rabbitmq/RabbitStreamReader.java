@@ -44,7 +44,7 @@ final class RabbitStreamReader implements AutoCloseable {
 
     private static final Arrival END = new Arrival(-1, null, -1);
 
-    private final RabbitConnection link;
+    private final RabbitLogConnection link;
     private final Channel channel;
     private final ArrivalListener listener;
     private final boolean taken;
@@ -55,7 +55,7 @@ final class RabbitStreamReader implements AutoCloseable {
     private int unacknowledged;
     private long acknowledged;
 
-    private RabbitStreamReader(RabbitConnection link, Channel channel, ArrivalListener listener, boolean taken) {
+    private RabbitStreamReader(RabbitLogConnection link, Channel channel, ArrivalListener listener, boolean taken) {
         this.link = link;
         this.channel = channel;
         this.listener = listener;
@@ -64,7 +64,7 @@ final class RabbitStreamReader implements AutoCloseable {
     }
 
     /** Reads what will come from now on, and shows it to the listener only. When this returns, nothing is missed. */
-    static RabbitStreamReader ofTail(RabbitConnection link, ArrivalListener listener) throws IOException {
+    static RabbitStreamReader ofTail(RabbitLogConnection link, ArrivalListener listener) throws IOException {
         RabbitStreamReader reading = open(link, "next", listener, false);
         // The reading has begun when another answer comes on the same channel.
         reading.channel.basicQos(PREFETCH);
@@ -76,12 +76,12 @@ final class RabbitStreamReader implements AutoCloseable {
      *
      * @param from an offset, or "first" for whatever is there
      */
-    static RabbitStreamReader from(RabbitConnection link, Object from, ArrivalListener listener) throws IOException {
+    static RabbitStreamReader from(RabbitLogConnection link, Object from, ArrivalListener listener) throws IOException {
         return open(link, from, listener, true);
     }
 
-    private static RabbitStreamReader open(RabbitConnection link, Object from, ArrivalListener listener, boolean taken)
-            throws IOException {
+    private static RabbitStreamReader open(
+            RabbitLogConnection link, Object from, ArrivalListener listener, boolean taken) throws IOException {
         Channel channel = link.openChannel();
         RabbitStreamReader reading = new RabbitStreamReader(link, channel, listener, taken);
         link.began(reading);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class RabbitSubscription implements Subscription {
     private static final long PATIENCE = TimeUnit.MINUTES.toNanos(1);
 
-    private final RabbitConnection link;
+    private final RabbitLogConnection link;
     private final long from;
     private final long begin;
     private final Follower follower;
@@ -26,7 +26,7 @@ final class RabbitSubscription implements Subscription {
     private boolean over;
     private long next;
 
-    private RabbitSubscription(RabbitConnection link, long from, long begin, Follower follower) throws IOException {
+    private RabbitSubscription(RabbitLogConnection link, long from, long begin, Follower follower) throws IOException {
         this.link = link;
         this.from = from;
         this.follower = follower;
@@ -41,7 +41,8 @@ final class RabbitSubscription implements Subscription {
      * @param from the first offset to deliver
      * @param end the offset behind the last message that is known; one beyond it RabbitMQ would never deliver
      */
-    static RabbitSubscription begin(RabbitConnection link, long from, long end, Follower follower) throws IOException {
+    static RabbitSubscription begin(RabbitLogConnection link, long from, long end, Follower follower)
+            throws IOException {
         RabbitSubscription follow = new RabbitSubscription(link, from, Math.min(from, end), follower);
         Thread thread = new Thread(follow::deliver, "locker-rabbitmq-follow");
         thread.setDaemon(true);

@@ -35,7 +35,7 @@ final class RedisBackend implements StoreBackend {
     private final RedisPrimaryConnection link;
     private final RedisPrimaryConnection confirmedLink;
     private final RedisWakeUps wakes;
-    private final RedisStore store;
+    private final RedisRecordStore store;
     private final RedisSessionStore sessions;
     private final Capabilities capabilities;
 
@@ -48,7 +48,7 @@ final class RedisBackend implements StoreBackend {
         wakes = new RedisWakeUps(finder, keys, timeout, time);
         link = new RedisPrimaryConnection(finder, wakes::follow, timeout, time);
         confirmedLink = confirmed ? new RedisPrimaryConnection(finder, wakes::follow, timeout, time) : link;
-        store = new RedisStore(confirmedLink, keys, confirmed);
+        store = new RedisRecordStore(confirmedLink, keys, confirmed);
         sessions = new RedisSessionStore(link, keys, wakes);
         capabilities = new Capabilities(connectOrClose(confirmed), LOOK_AGAIN, MAX_DOCUMENT);
     }

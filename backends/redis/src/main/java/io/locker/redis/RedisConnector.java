@@ -58,7 +58,7 @@ final class RedisConnector implements AutoCloseable {
     private final MaxClientsRefusalCounter clientLimit = new MaxClientsRefusalCounter();
     private final LettuceTimer timer;
     private final ClientResources resources;
-    private final AsyncRedisClient client;
+    private final AsyncOnlyLettuceClient client;
 
     /**
      * Who comes, and what for.
@@ -84,7 +84,7 @@ final class RedisConnector implements AutoCloseable {
                 .socketAddressResolver(new ResolvedAddressLookup())
                 .commandLatencyRecorder(CommandLatencyRecorder.disabled())
                 .build();
-        client = new AsyncRedisClient(resources);
+        client = new AsyncOnlyLettuceClient(resources);
         client.setOptions(options);
     }
 

@@ -11,7 +11,7 @@ import io.locker.api.Release;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.check.ResourceAccess.Kind;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -93,7 +93,7 @@ final class RedisDataLossTest {
     void theGuardRefusesWhomAFailoverForgot() throws Exception {
         startReplica();
         LockerOptions options = LockerOptions.defaults().withLease(Duration.ofSeconds(10));
-        FencedRegister resource = new FencedRegister();
+        MemoryFencedResource resource = new MemoryFencedResource();
         try (Locker alice = Locker.open(bothServers(), options.withHolder("alice"));
                 Locker bob = Locker.open(bothServers(), options.withHolder("bob"))) {
             // Alice's session is known to both servers, her hold only to the one that dies.

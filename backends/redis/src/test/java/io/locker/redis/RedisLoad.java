@@ -14,7 +14,7 @@ import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ObservedHold;
 import io.locker.testkit.check.ResourceAccess.Kind;
 import io.locker.testkit.check.TokenOrder;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +44,7 @@ final class RedisLoad implements AutoCloseable {
 
     private final List<Locker> lockers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
-    private final List<FencedRegister> resources = new ArrayList<>();
+    private final List<MemoryFencedResource> resources = new ArrayList<>();
     private final List<ConcurrentLinkedQueue<ObservedHold>> holds = new ArrayList<>();
     private final Map<String, Long> failures = new ConcurrentHashMap<>();
     private final Map<String, Long> lastGrant = new ConcurrentHashMap<>();
@@ -60,7 +60,7 @@ final class RedisLoad implements AutoCloseable {
 
     RedisLoad(String uri, Duration lease) {
         for (int lock = 0; lock < LOCKS; lock++) {
-            resources.add(new FencedRegister());
+            resources.add(new MemoryFencedResource());
             holds.add(new ConcurrentLinkedQueue<>());
         }
         for (int client = 0; client < CLIENTS; client++) {

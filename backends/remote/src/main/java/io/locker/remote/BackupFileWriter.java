@@ -1,7 +1,7 @@
 package io.locker.remote;
 
 import com.google.protobuf.ByteString;
-import io.locker.wire.ChecksumLine;
+import io.locker.wire.FileChecksumTrailer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -58,7 +58,7 @@ final class BackupFileWriter implements AutoCloseable {
         if (open != null) {
             open.force(true);
         }
-        long unused = ChecksumLine.check(fresh);
+        long unused = FileChecksumTrailer.check(fresh);
         rename();
         try (FileChannel names = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
             names.force(true);

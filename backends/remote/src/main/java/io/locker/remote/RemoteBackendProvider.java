@@ -26,6 +26,6 @@ public final class RemoteBackendProvider implements BackendProvider {
 
     @Override
     public Backend open(OpenRequest request) {
-        return RemoteService.open(RemoteAddress.of(request.uri()), request.requestTimeout(), request.time());
+        return RemoteServiceConnector.open(RemoteAddress.of(request.uri()), request.requestTimeout(), request.time());
     }
 }

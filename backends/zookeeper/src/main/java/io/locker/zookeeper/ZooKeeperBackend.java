@@ -45,7 +45,7 @@ final class ZooKeeperBackend implements StoreBackend {
     private final ZnodeLayout layout;
     private final ZooKeeperConnection connection;
     private final ZooKeeperTxnBatcher transactions;
-    private final ZooKeeperStore store;
+    private final ZooKeeperRecordStore store;
     private final ZooKeeperSessions sessions;
     private final ExecutorService background = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "locker-zookeeper");
@@ -60,7 +60,7 @@ final class ZooKeeperBackend implements StoreBackend {
         connection = new ZooKeeperConnection(address, timeout, time);
         transactions = new ZooKeeperTxnBatcher(connection, layout);
         ZooKeeperWakeUps wakeUps = new ZooKeeperWakeUps(connection, layout, this::inBackground);
-        store = new ZooKeeperStore(transactions, layout, new LockZnodeReader(connection), wakeUps);
+        store = new ZooKeeperRecordStore(transactions, layout, new LockZnodeReader(connection), wakeUps);
         sessions = new ZooKeeperSessions(connection, transactions, layout, wakeUps);
         connection.onConnected(() -> inBackground(() -> wakeUps.resubscribe(connection.client(connection.deadline()))));
     }

@@ -85,7 +85,7 @@ record HeldLocksMeasurement(SimulatedSessions.Size size, int locks, int beatMill
         long processor = node.ask("processor");
         long collections = node.ask("collections");
         long begin = System.nanoTime();
-        SimulatedHeartbeats beats = SimulatedHeartbeats.send(crowd, beatMillis, rounds);
+        HeartbeatMeasurement beats = HeartbeatMeasurement.send(crowd, beatMillis, rounds);
         double time = System.nanoTime() - begin;
         Samples acquires = probe.take();
         double share = (node.ask("processor") - processor) / time;

@@ -1,6 +1,6 @@
 package io.locker.benchmarks.peers;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 
 /** One of those that are compared, opened: a client as one process has it. */
 interface ComparedLocks extends AutoCloseable {
@@ -12,7 +12,7 @@ interface ComparedLocks extends AutoCloseable {
      * @return the lock
      * @throws Exception if it cannot be had
      */
-    CriticalSection lock(String name) throws Exception;
+    BenchmarkedLock lock(String name) throws Exception;
 
     @Override
     void close();

@@ -4,7 +4,7 @@ import io.locker.Locker;
 import io.locker.benchmarks.cluster.Cluster;
 import io.locker.benchmarks.cluster.ComparedService;
 import io.locker.benchmarks.lab.BenchmarkClientFactory;
-import io.locker.benchmarks.lab.LockerCriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLockerLock;
 import io.locker.benchmarks.lab.MedianAndRange;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.ScratchDirectory;
@@ -34,7 +34,7 @@ public final class KeptLockTrial implements Trial {
     private final Settings settings;
     private final Servers servers;
     private final List<String> backends;
-    private final List<ProcessAndThreadCount> shapes;
+    private final List<ContentionShape> shapes;
     private final int rounds;
     private final int warmup;
     private final int recalls;
@@ -48,7 +48,7 @@ public final class KeptLockTrial implements Trial {
         servers = new Servers(settings);
         backends = List.of(settings.text("backends", BACKENDS).split(",", -1));
         shapes = Arrays.stream(settings.text("shapes", "1x1,1x16").split(",", -1))
-                .map(ProcessAndThreadCount::parse)
+                .map(ContentionShape::parse)
                 .toList();
         rounds = settings.number("rounds", 3);
         warmup = settings.number("warmup", 3);
@@ -113,14 +113,14 @@ public final class KeptLockTrial implements Trial {
         }
     }
 
-    private void measure(String address, Map<String, CycleCounter.LockSource> peers) throws Exception {
+    private void measure(String address, Map<String, CycleThroughputMeasurement.LockSource> peers) throws Exception {
         String backend = address.substring(0, address.indexOf(':'));
         try (Locker keeper = Locker.open(address);
                 Locker plain = BenchmarkClientFactory.withoutKeptLocks(address)) {
-            for (ProcessAndThreadCount shape : shapes) {
-                Map<String, CycleCounter.LockSource> contestants = new LinkedHashMap<>();
-                contestants.put("kept", name -> new LockerCriticalSection(keeper.lock(name)));
-                contestants.put("not kept", name -> new LockerCriticalSection(plain.lock(name)));
+            for (ContentionShape shape : shapes) {
+                Map<String, CycleThroughputMeasurement.LockSource> contestants = new LinkedHashMap<>();
+                contestants.put("kept", name -> new BenchmarkedLockerLock(keeper.lock(name)));
+                contestants.put("not kept", name -> new BenchmarkedLockerLock(plain.lock(name)));
                 if (shape.isUncontended()) {
                     contestants.putAll(peers); // not every peer excludes the threads of one client
                 }
@@ -130,12 +130,14 @@ public final class KeptLockTrial implements Trial {
         }
     }
 
-    private void contest(String backend, ProcessAndThreadCount shape, Map<String, CycleCounter.LockSource> contestants)
+    private void contest(
+            String backend, ContentionShape shape, Map<String, CycleThroughputMeasurement.LockSource> contestants)
             throws Exception {
-        Map<String, List<CycleCounter.Result>> results = new LinkedHashMap<>();
+        Map<String, List<CycleThroughputMeasurement.Result>> results = new LinkedHashMap<>();
         for (int round = -warmup; round < rounds; round++) {
-            for (Map.Entry<String, CycleCounter.LockSource> contestant : contestants.entrySet()) {
-                CycleCounter.Result result = CycleCounter.run(contestant.getValue(), shape, time);
+            for (Map.Entry<String, CycleThroughputMeasurement.LockSource> contestant : contestants.entrySet()) {
+                CycleThroughputMeasurement.Result result =
+                        CycleThroughputMeasurement.run(contestant.getValue(), shape, time);
                 if (round >= 0) {
                     results.computeIfAbsent(contestant.getKey(), first -> new ArrayList<>())
                             .add(result);
@@ -146,9 +148,9 @@ public final class KeptLockTrial implements Trial {
                 backend,
                 shape.toString(),
                 who,
-                MedianAndRange.of(all.stream().mapToDouble(CycleCounter.Result::eachSecond))
+                MedianAndRange.of(all.stream().mapToDouble(CycleThroughputMeasurement.Result::eachSecond))
                         .rate(),
-                Report.ratio(MedianAndRange.of(all.stream().mapToDouble(CycleCounter.Result::fairness))
+                Report.ratio(MedianAndRange.of(all.stream().mapToDouble(CycleThroughputMeasurement.Result::fairness))
                         .median()))));
     }
 }

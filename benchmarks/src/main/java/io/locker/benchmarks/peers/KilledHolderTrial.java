@@ -1,6 +1,6 @@
 package io.locker.benchmarks.peers;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import io.locker.benchmarks.lab.JavaProcess;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;
@@ -64,7 +64,7 @@ final class KilledHolderTrial implements Trial {
                 ExecutorServiceOfOne waiter = new ExecutorServiceOfOne()) {
             for (int round = 0; round < rounds; round++) {
                 String name = kind.title() + "/killed-" + round;
-                CriticalSection section = peer.lock(name);
+                BenchmarkedLock section = peer.lock(name);
                 try (JavaProcess victim =
                         JavaProcess.start(LibraryHolderProcess.class, List.of(kind.name(), address, name))) {
                     victim.awaitLine("held");

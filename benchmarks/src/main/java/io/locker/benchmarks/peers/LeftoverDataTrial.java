@@ -1,6 +1,6 @@
 package io.locker.benchmarks.peers;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Trial;
 import java.time.Duration;
@@ -38,7 +38,7 @@ final class LeftoverDataTrial implements Trial {
             long atOnce;
             try (ComparedLocks peer = kind.open(servers.address(kind.store()), lease)) {
                 for (int i = 0; i < count; i++) {
-                    CriticalSection section = peer.lock("names/" + i);
+                    BenchmarkedLock section = peer.lock("names/" + i);
                     section.enter();
                     section.leave();
                 }

@@ -7,7 +7,7 @@ import io.locker.benchmarks.lab.ScratchDirectory;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.TimedHold;
 import io.locker.benchmarks.lab.Trial;
-import io.locker.benchmarks.peers.LibraryLoadProcess.Job;
+import io.locker.benchmarks.peers.LibraryWorkloadProcess.Job;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ import java.util.logging.LogManager;
 public final class LibrariesTrial implements Trial {
     private final Settings settings;
     private final List<ComparedLibrary> peers;
-    private final List<ProcessAndThreadCount> shapes;
+    private final List<ContentionShape> shapes;
     private final List<String> parts;
     private final int rounds;
     private final Duration warmup;
@@ -43,7 +43,7 @@ public final class LibrariesTrial implements Trial {
         this.settings = settings;
         peers = ComparedLibrary.parse(settings.text("peers", "redis,postgresql"));
         shapes = Arrays.stream(settings.text("shapes", "1x1,1x16x16,1x16,4x4").split(",", -1))
-                .map(ProcessAndThreadCount::parse)
+                .map(ContentionShape::parse)
                 .toList();
         parts = List.of(settings.text("parts", "contests,kills,names").split(",", -1));
         rounds = settings.number("rounds", 3);
@@ -77,7 +77,7 @@ public final class LibrariesTrial implements Trial {
     }
 
     private void contests(Report report) throws IOException, InterruptedException {
-        for (ProcessAndThreadCount shape : shapes) {
+        for (ContentionShape shape : shapes) {
             report.note(shape + " (processes x threads x locks): medians of " + rounds + " rounds of "
                     + time.toSeconds() + " s after " + warmup(shape).toSeconds() + " s of warm-up, lease "
                     + lease.toSeconds() + " s.");
@@ -89,7 +89,7 @@ public final class LibrariesTrial implements Trial {
         }
     }
 
-    private void uncontended(Report report, ProcessAndThreadCount shape) throws IOException, InterruptedException {
+    private void uncontended(Report report, ContentionShape shape) throws IOException, InterruptedException {
         Map<ComparedLibrary, List<UncontendedResult>> results = new EnumMap<>(ComparedLibrary.class);
         for (int round = 0; round < rounds; round++) {
             for (ComparedLibrary peer : inOrder(round)) {
@@ -104,7 +104,7 @@ public final class LibrariesTrial implements Trial {
         report.table(UncontendedResult.HEAD, rows);
     }
 
-    private void contested(Report report, ProcessAndThreadCount shape) throws IOException, InterruptedException {
+    private void contested(Report report, ContentionShape shape) throws IOException, InterruptedException {
         Map<ComparedLibrary, List<ContentionResult>> results = new EnumMap<>(ComparedLibrary.class);
         for (int round = 0; round < rounds; round++) {
             for (ComparedLibrary peer : inOrder(round)) {
@@ -124,7 +124,7 @@ public final class LibrariesTrial implements Trial {
     /** What was done in one turn, and from when it counts. */
     private record Turn(List<TimedHold> taken, long begin) {}
 
-    private Turn turn(ComparedLibrary peer, ProcessAndThreadCount shape) throws IOException, InterruptedException {
+    private Turn turn(ComparedLibrary peer, ContentionShape shape) throws IOException, InterruptedException {
         List<JavaProcess> processes = new ArrayList<>();
         Job job = new Job(
                 peer,
@@ -147,7 +147,7 @@ public final class LibrariesTrial implements Trial {
                 List<TimedHold> all = new ArrayList<>();
                 for (int i = 0; i < shape.processes(); i++) {
                     processes.get(i).awaitEnd();
-                    all.addAll(TimedHold.read(LibraryLoadProcess.notes(scratch.path(), i), i));
+                    all.addAll(TimedHold.read(LibraryWorkloadProcess.notes(scratch.path(), i), i));
                 }
                 return new Turn(all, begin);
             } finally {
@@ -156,7 +156,7 @@ public final class LibrariesTrial implements Trial {
         }
     }
 
-    private Duration warmup(ProcessAndThreadCount shape) {
+    private Duration warmup(ContentionShape shape) {
         return shape.processes() > 1 ? warmupOfSeveral : warmup;
     }
 

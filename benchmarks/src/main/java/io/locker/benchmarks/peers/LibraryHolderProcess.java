@@ -1,6 +1,6 @@
 package io.locker.benchmarks.peers;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import io.locker.benchmarks.lab.JavaProcess;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ final class LibraryHolderProcess {
 
     public static void main(String[] args) throws Exception {
         try (ComparedLocks peer = ComparedLibrary.valueOf(args[0]).open(args[1], Optional.empty())) {
-            CriticalSection section = peer.lock(args[2]);
+            BenchmarkedLock section = peer.lock(args[2]);
             section.enter();
             JavaProcess.sayAndWait("held");
             section.leave();

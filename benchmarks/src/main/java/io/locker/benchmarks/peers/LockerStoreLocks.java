@@ -2,8 +2,8 @@ package io.locker.benchmarks.peers;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
-import io.locker.benchmarks.lab.CriticalSection;
-import io.locker.benchmarks.lab.LockerCriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
+import io.locker.benchmarks.lab.BenchmarkedLockerLock;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,8 +17,8 @@ record LockerStoreLocks(Locker locker) implements ComparedLocks {
     }
 
     @Override
-    public CriticalSection lock(String name) {
-        return new LockerCriticalSection(locker.lock(name));
+    public BenchmarkedLock lock(String name) {
+        return new BenchmarkedLockerLock(locker.lock(name));
     }
 
     @Override

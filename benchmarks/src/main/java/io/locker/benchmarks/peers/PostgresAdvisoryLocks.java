@@ -1,6 +1,6 @@
 package io.locker.benchmarks.peers;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -17,7 +17,7 @@ final class PostgresAdvisoryLocks implements ComparedLocks {
     }
 
     @Override
-    public CriticalSection lock(String name) throws SQLException {
+    public BenchmarkedLock lock(String name) throws SQLException {
         Connection connection = PostgresConnections.connect(address);
         opened.add(connection);
         PreparedStatement take = connection.prepareStatement("select pg_advisory_lock(?)");
@@ -38,7 +38,7 @@ final class PostgresAdvisoryLocks implements ComparedLocks {
         }
     }
 
-    private record Locked(PreparedStatement take, PreparedStatement release) implements CriticalSection {
+    private record Locked(PreparedStatement take, PreparedStatement release) implements BenchmarkedLock {
         @Override
         public void enter() throws SQLException {
             take.execute();

@@ -1,6 +1,6 @@
 package io.locker.benchmarks.peers;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -16,17 +16,17 @@ import org.redisson.config.Config;
  * @param client a client with its own settings, except for the lease
  * @param kind which of its locks
  */
-record RedissonLocks(RedissonClient client, BiFunction<RedissonClient, String, CriticalSection> kind)
+record RedissonLocks(RedissonClient client, BiFunction<RedissonClient, String, BenchmarkedLock> kind)
         implements ComparedLocks {
 
     static RedissonLocks plain(String address, Optional<Duration> lease) {
         return new RedissonLocks(
-                client(address, lease), (client, name) -> new JavaLockCriticalSection(client.getLock(name)));
+                client(address, lease), (client, name) -> new BenchmarkedJavaLock(client.getLock(name)));
     }
 
     static RedissonLocks fair(String address, Optional<Duration> lease) {
         return new RedissonLocks(
-                client(address, lease), (client, name) -> new JavaLockCriticalSection(client.getFairLock(name)));
+                client(address, lease), (client, name) -> new BenchmarkedJavaLock(client.getFairLock(name)));
     }
 
     static RedissonLocks fenced(String address, Optional<Duration> lease) {
@@ -41,7 +41,7 @@ record RedissonLocks(RedissonClient client, BiFunction<RedissonClient, String, C
     }
 
     @Override
-    public CriticalSection lock(String name) {
+    public BenchmarkedLock lock(String name) {
         return kind.apply(client, name);
     }
 
@@ -51,7 +51,7 @@ record RedissonLocks(RedissonClient client, BiFunction<RedissonClient, String, C
     }
 
     /** Asks for the token with the lock, because that is what such a lock is for. */
-    private record Fenced(RFencedLock lock) implements CriticalSection {
+    private record Fenced(RFencedLock lock) implements BenchmarkedLock {
         @Override
         public void enter() {
             if (lock.lockAndGetToken() <= 0) {

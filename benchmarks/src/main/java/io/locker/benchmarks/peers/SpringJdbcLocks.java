@@ -1,7 +1,7 @@
 package io.locker.benchmarks.peers;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -54,8 +54,8 @@ record SpringJdbcLocks(HikariDataSource pool, DefaultLockRepository repository, 
     }
 
     @Override
-    public CriticalSection lock(String name) {
-        return new JavaLockCriticalSection(registry.obtain(name));
+    public BenchmarkedLock lock(String name) {
+        return new BenchmarkedJavaLock(registry.obtain(name));
     }
 
     @Override

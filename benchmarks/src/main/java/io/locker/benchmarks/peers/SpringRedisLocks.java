@@ -1,6 +1,6 @@
 package io.locker.benchmarks.peers;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,8 +39,8 @@ record SpringRedisLocks(LettuceConnectionFactory connections, RedisLockRegistry 
     }
 
     @Override
-    public CriticalSection lock(String name) {
-        return new JavaLockCriticalSection(registry.obtain(name));
+    public BenchmarkedLock lock(String name) {
+        return new BenchmarkedJavaLock(registry.obtain(name));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.locker.benchmarks.server;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +38,8 @@ interface AsyncLocks extends ComparedLockClient {
     void release(String name, Done done);
 
     @Override
-    default CriticalSection section(String name) {
-        return new CriticalSection() {
+    default BenchmarkedLock section(String name) {
+        return new BenchmarkedLock() {
             @Override
             public void enter() throws Exception {
                 await(done -> acquire(name, done));

@@ -1,6 +1,6 @@
 package io.locker.benchmarks.server;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import java.util.concurrent.TimeUnit;
 
 /** A thread that takes lock after lock, each of another name, whatever goes wrong, and notes when it had one. */
@@ -39,7 +39,7 @@ final class AvailabilityProbe implements Runnable {
     public void run() {
         while (!over) {
             number++;
-            CriticalSection section = locks.section(name + "-tried-" + number);
+            BenchmarkedLock section = locks.section(name + "-tried-" + number);
             try {
                 section.enter();
                 granted(System.nanoTime());

@@ -1,6 +1,6 @@
 package io.locker.benchmarks.server;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 
 /** A client of a service, which takes locks there. */
 public interface ComparedLockClient extends AutoCloseable {
@@ -11,7 +11,7 @@ public interface ComparedLockClient extends AutoCloseable {
      * @param name the lock
      * @return the lock
      */
-    CriticalSection section(String name);
+    BenchmarkedLock section(String name);
 
     /**
      * Returns a lock for one of several threads that want the same name.
@@ -20,7 +20,7 @@ public interface ComparedLockClient extends AutoCloseable {
      * @return the lock
      * @throws Exception if the service does not answer
      */
-    default CriticalSection contendedSection(String name) throws Exception {
+    default BenchmarkedLock contendedSection(String name) throws Exception {
         return section(name);
     }
 

@@ -1,6 +1,6 @@
 package io.locker.benchmarks.server;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -24,9 +24,9 @@ record CuratorLocks(CuratorFramework client) implements ComparedLockClient {
     }
 
     @Override
-    public CriticalSection section(String name) {
+    public BenchmarkedLock section(String name) {
         InterProcessMutex mutex = new InterProcessMutex(client, '/' + name);
-        return new CriticalSection() {
+        return new BenchmarkedLock() {
             @Override
             public void enter() throws Exception {
                 mutex.acquire();

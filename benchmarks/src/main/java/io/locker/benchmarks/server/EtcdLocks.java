@@ -1,7 +1,7 @@
 package io.locker.benchmarks.server;
 
 import io.etcd.jetcd.ByteSequence;
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -38,7 +38,7 @@ final class EtcdLocks implements AsyncLocks {
 
     /** To etcd, all who come with one lease are one holder. */
     @Override
-    public CriticalSection contendedSection(String name) throws Exception {
+    public BenchmarkedLock contendedSection(String name) throws Exception {
         return new EtcdLocks(EtcdClientWithLease.grant(lease.client())).section(name);
     }
 

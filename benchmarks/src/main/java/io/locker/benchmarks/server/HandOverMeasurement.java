@@ -1,6 +1,6 @@
 package io.locker.benchmarks.server;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -20,8 +20,8 @@ final class HandOverMeasurement {
         ExecutorService pool = Executors.newSingleThreadExecutor();
         List<Long> took = new ArrayList<>();
         try {
-            CriticalSection first = one.section(NAME);
-            CriticalSection second = other.section(NAME);
+            BenchmarkedLock first = one.section(NAME);
+            BenchmarkedLock second = other.section(NAME);
             for (int i = 0; i < times; i++) {
                 first.enter();
                 Future<Long> granted = pool.submit(() -> {

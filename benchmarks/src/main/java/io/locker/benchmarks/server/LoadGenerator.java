@@ -1,6 +1,6 @@
 package io.locker.benchmarks.server;
 
-import io.locker.benchmarks.lab.CriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
 import io.locker.benchmarks.lab.Samples;
 import io.locker.benchmarks.server.RoundResult.Latency;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ final class LoadGenerator {
 
     /** Runs for a while, with threads that all want the same lock. */
     static RoundResult contend(ComparedLockClient locks, String name, Shape shape) throws Exception {
-        Queue<CriticalSection> sections = new ConcurrentLinkedQueue<>();
+        Queue<BenchmarkedLock> sections = new ConcurrentLinkedQueue<>();
         for (int i = 0; i < shape.outstanding(); i++) {
             sections.add(locks.contendedSection(name));
         }
@@ -70,7 +70,7 @@ final class LoadGenerator {
         return new RoundResult(cycles.count(), shape.nanos(), Latency.of(acquires), Latency.of(cycles));
     }
 
-    private static void threads(Function<LockCycleTimer, CriticalSection> sections, List<LockCycleTimer> slots)
+    private static void threads(Function<LockCycleTimer, BenchmarkedLock> sections, List<LockCycleTimer> slots)
             throws Exception {
         ExecutorService pool = Executors.newFixedThreadPool(slots.size());
         try {
@@ -84,7 +84,7 @@ final class LoadGenerator {
         }
     }
 
-    private static boolean cycles(CriticalSection section, LockCycleTimer slot) throws Exception {
+    private static boolean cycles(BenchmarkedLock section, LockCycleTimer slot) throws Exception {
         boolean again = true;
         while (again) {
             slot.ask();

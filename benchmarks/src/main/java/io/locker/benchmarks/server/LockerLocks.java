@@ -2,8 +2,8 @@ package io.locker.benchmarks.server;
 
 import io.locker.Locker;
 import io.locker.benchmarks.lab.BenchmarkClientFactory;
-import io.locker.benchmarks.lab.CriticalSection;
-import io.locker.benchmarks.lab.LockerCriticalSection;
+import io.locker.benchmarks.lab.BenchmarkedLock;
+import io.locker.benchmarks.lab.BenchmarkedLockerLock;
 
 /**
  * Locker as people use it.
@@ -16,8 +16,8 @@ record LockerLocks(Locker locker) implements ComparedLockClient {
     }
 
     @Override
-    public CriticalSection section(String name) {
-        return new LockerCriticalSection(locker.lock(name));
+    public BenchmarkedLock section(String name) {
+        return new BenchmarkedLockerLock(locker.lock(name));
     }
 
     @Override

@@ -86,7 +86,7 @@ public final class ServerComparisonTrial implements Trial {
         report.note(SystemDescription.disk(Path.of(System.getProperty("java.io.tmpdir"))));
         for (int count : nodes) {
             if (parts.contains("start")) {
-                new ColdStartTrial(load, serverOptions, clientOptions).run(report, contestants, count);
+                new ColdJvmThroughputTrial(load, serverOptions, clientOptions).run(report, contestants, count);
             }
             if (parts.equals(List.of("start"))) {
                 continue;

@@ -1,7 +1,7 @@
 package io.locker.cli.commands;
 
+import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
-import io.locker.cli.support.ConnectionSettings;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Json;
 import io.locker.cli.support.Terminal;
@@ -55,7 +55,7 @@ final class ClusterCommand implements Callable<Integer> {
     private static ClusterAdminClient open(CommonOptions where, Duration timeout) {
         String at = where.address();
         // Whoever has another address does not have what the client needs either.
-        if (!ConnectionSettings.scheme(at).matches("lockers?")) {
+        if (!CliLockerFactory.scheme(at).matches("lockers?")) {
             throw CommandException.usage(
                     "Only Locker's own server has nodes to look after; name it with --at locker://host. at=" + at);
         }

@@ -1,7 +1,7 @@
 package io.locker.cli.commands;
 
 import io.locker.Locker;
-import io.locker.cli.support.ConnectionSettings;
+import io.locker.cli.support.CliLockerFactory;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -21,15 +21,15 @@ final class CommonOptions {
     boolean help;
 
     String address() {
-        return ConnectionSettings.address(at);
+        return CliLockerFactory.address(at);
     }
 
     /** The backend as it may be shown to people. */
     String shown() {
-        return ConnectionSettings.displayAddress(at);
+        return CliLockerFactory.displayAddress(at);
     }
 
     Locker open() {
-        return ConnectionSettings.open(at, LEASE);
+        return CliLockerFactory.open(at, LEASE);
     }
 }

@@ -8,7 +8,7 @@ import io.locker.api.LockInfo;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
-import io.locker.cli.support.RetryDeadline;
+import io.locker.cli.support.WaitAndRetryPolicy;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +38,7 @@ final class WaitCommand implements Callable<Integer> {
         String checked = LockNames.checked(name);
         Duration longest = timeout == null ? null : Durations.parse("--timeout", timeout);
         long start = System.nanoTime();
-        RetryDeadline retryDeadline = new RetryDeadline(longest, false);
+        WaitAndRetryPolicy retryDeadline = new WaitAndRetryPolicy(longest, false);
         try (Locker locker = retryDeadline.retryUntilDeadline(where::open, WaitCommand::pauseUntil)) {
             DistributedLock lock = locker.lock(checked);
             LockInfo info = retryDeadline.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);

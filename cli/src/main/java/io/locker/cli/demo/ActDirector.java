@@ -3,8 +3,8 @@ package io.locker.cli.demo;
 import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.Release;
+import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
-import io.locker.cli.support.ConnectionSettings;
 import io.locker.cli.support.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,7 +28,7 @@ final class ActDirector implements AutoCloseable {
 
     private final String at;
     private final EventLog log;
-    private final StationLocker locker;
+    private final LuggageBox locker;
     private final Pace pace = new Pace();
     private final Locker locks;
     private final List<PersonProcessHandle> people = new CopyOnWriteArrayList<>();
@@ -39,8 +39,8 @@ final class ActDirector implements AutoCloseable {
     ActDirector(String at, EventLog log) {
         this.at = at;
         this.log = log;
-        locker = new StationLocker(log);
-        locks = ConnectionSettings.open(at, LEASE);
+        locker = new LuggageBox(log);
+        locks = CliLockerFactory.open(at, LEASE);
     }
 
     /** Starts the processes of those who take part. */

@@ -45,7 +45,7 @@ final class PersonProcessHandle implements AutoCloseable {
     private record Nap(boolean frozen, CompletableFuture<Void> begun, CompletableFuture<Void> over) {}
 
     /** What all share. */
-    record Station(EventLog log, StationLocker locker, Pace pace, Probe probe) {}
+    record Station(EventLog log, LuggageBox locker, Pace pace, Probe probe) {}
 
     /** Finds out whether the backend can be used. */
     interface Probe {

@@ -6,8 +6,8 @@ import io.locker.api.Hold;
 import io.locker.api.MergeOptions;
 import io.locker.api.MergePoint;
 import io.locker.cli.demo.DemoEvent.Kind;
+import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
-import io.locker.cli.support.ConnectionSettings;
 import io.locker.cli.support.ExitCode;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -56,7 +56,7 @@ public final class PersonProgram {
      */
     public static void run(String name, PrintStream out) throws InterruptedException {
         PersonProgram person = new PersonProgram(name, out);
-        try (Locker locker = ConnectionSettings.open(null, LEASE)) {
+        try (Locker locker = CliLockerFactory.open(null, LEASE)) {
             while (true) {
                 String[] words = person.ask(NEXT).split(" ", -1);
                 person.perform(
@@ -72,7 +72,7 @@ public final class PersonProgram {
         switch (Act.valueOf(act)) {
             case NO_LOCK -> {
                 for (int i = 0; i < task.bags; i++) {
-                    boolean unused = bring(StationLocker.NO_TOKEN, newBags(1));
+                    boolean unused = bring(LuggageBox.NO_TOKEN, newBags(1));
                 }
             }
             case LEASE, TOKEN -> bringUnderLock(locker, task);
@@ -105,7 +105,7 @@ public final class PersonProgram {
             String token = batch.hold().token().toString();
             tell(Kind.GRANTED, token);
             boolean unused = bring(token, batch.values());
-            batch.settleAll(StationLocker.TAKEN);
+            batch.settleAll(LuggageBox.TAKEN);
         });
         tell(Kind.WAITS, Integer.toString(task.bags));
         String unused = point.submit(String.join(",", newBags(task.bags)));
@@ -116,7 +116,7 @@ public final class PersonProgram {
     private boolean bring(String token, List<String> more) {
         String there = ask(OPEN);
         String all = (there.isEmpty() ? "" : there + ",") + String.join(",", more);
-        return ask(WRITE + " " + token + " " + all).equals(StationLocker.TAKEN);
+        return ask(WRITE + " " + token + " " + all).equals(LuggageBox.TAKEN);
     }
 
     private List<String> newBags(int count) {

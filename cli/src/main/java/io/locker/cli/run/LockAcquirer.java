@@ -12,9 +12,9 @@ import io.locker.cli.run.RunEvent.Seen;
 import io.locker.cli.run.RunEvent.Signalled;
 import io.locker.cli.run.RunOptions.ChildOptions;
 import io.locker.cli.run.RunOptions.Claim;
+import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
-import io.locker.cli.support.ConnectionSettings;
-import io.locker.cli.support.RetryDeadline;
+import io.locker.cli.support.WaitAndRetryPolicy;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -30,19 +30,23 @@ final class LockAcquirer {
     /** Between one attempt to stand in line and the next, if the first failed at once. */
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    private final LockTarget target;
+    private final LockOrSemaphore target;
     private final RunOptions options;
     private final BlockingQueue<RunEvent> events;
-    private final RetryDeadline retryDeadline;
+    private final WaitAndRetryPolicy retryDeadline;
     private final WaitProgress line;
     private boolean isInLine;
 
-    LockAcquirer(LockTarget target, RunOptions options, BlockingQueue<RunEvent> events, RetryDeadline retryDeadline) {
+    LockAcquirer(
+            LockOrSemaphore target,
+            RunOptions options,
+            BlockingQueue<RunEvent> events,
+            WaitAndRetryPolicy retryDeadline) {
         this.target = target;
         this.options = options;
         this.events = events;
         this.retryDeadline = retryDeadline;
-        this.line = new WaitProgress(ConnectionSettings.holder(), options.care().quiet());
+        this.line = new WaitProgress(CliLockerFactory.holder(), options.care().quiet());
     }
 
     /**
@@ -71,7 +75,7 @@ final class LockAcquirer {
             return waitInLine();
         } catch (BackendUnavailableException | OutcomeUnknownException away) {
             signals.attend();
-            if (isOver() || !RetryDeadline.mayPass(away)) {
+            if (isOver() || !WaitAndRetryPolicy.mayPass(away)) {
                 throw away;
             }
             return waitInLine();
@@ -118,7 +122,7 @@ final class LockAcquirer {
             try {
                 return awaitTurn();
             } catch (BackendUnavailableException | OutcomeUnknownException lost) {
-                if (!RetryDeadline.mayPass(lost) || (isOver() && !isInLine)) {
+                if (!WaitAndRetryPolicy.mayPass(lost) || (isOver() && !isInLine)) {
                     throw lost;
                 }
                 if (isOver()) {

@@ -4,12 +4,12 @@ import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.NotPermittedException;
 import io.locker.cli.run.RunEvent.Signalled;
+import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
-import io.locker.cli.support.ConnectionSettings;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
-import io.locker.cli.support.RetryDeadline;
 import io.locker.cli.support.Terminal;
+import io.locker.cli.support.WaitAndRetryPolicy;
 import io.locker.spi.Capability;
 import java.time.Duration;
 import java.util.List;
@@ -45,10 +45,10 @@ public final class RunCommand {
         ClassPreloader<List<String>> preloader =
                 ClassPreloader.after(() -> ChildCommandBuilder.prepare(options, executables));
         SignalListener signals = SignalListener.startListening(events);
-        RetryDeadline retryDeadline =
-                new RetryDeadline(options.claim().longestWait(), options.care().quiet());
+        WaitAndRetryPolicy retryDeadline = new WaitAndRetryPolicy(
+                options.claim().longestWait(), options.care().quiet());
         try (Locker locker = retryDeadline.retryUntilDeadline(
-                () -> ConnectionSettings.open(options.place(), options.claim().lease()),
+                () -> CliLockerFactory.open(options.place(), options.claim().lease()),
                 end -> SignalListener.pauseUntil(end, events))) {
             // On a log without a time, jobs rely on running all the same, with a warning.
             if (options.claim().oncePer() != null
@@ -57,7 +57,7 @@ public final class RunCommand {
                 throw new NotPermittedException("--once-per needs a backend that has a time of its own.", null);
             }
             List<String> command = preloader.prepared();
-            LockTarget target = new LockTarget(locker, options);
+            LockOrSemaphore target = new LockOrSemaphore(locker, options);
             try (Hold hold = new LockAcquirer(target, options, events, retryDeadline).take(signals)) {
                 return isDone(hold) ? ExitCode.OK : runUnder(hold, command);
             }

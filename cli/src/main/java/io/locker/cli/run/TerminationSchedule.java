@@ -1,6 +1,6 @@
 package io.locker.cli.run;
 
-import io.locker.cli.support.ConnectionSettings;
+import io.locker.cli.support.CliLockerFactory;
 import io.locker.protocol.SessionLifecycle;
 import java.time.Duration;
 
@@ -35,7 +35,7 @@ record TerminationSchedule(Duration lease, Duration killAfter) {
         Duration sure = lease.minusNanos(SessionLifecycle.marginOf(lease))
                 .minus(lease.dividedBy(3))
                 .minus(danger())
-                .minus(ConnectionSettings.REQUEST_TIMEOUT)
+                .minus(CliLockerFactory.REQUEST_TIMEOUT)
                 .minus(LONGEST_PAUSE);
         return greatest(sure, Duration.ZERO);
     }

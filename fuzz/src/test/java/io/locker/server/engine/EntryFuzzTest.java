@@ -8,7 +8,7 @@ import io.locker.replica.LogEntryCodec;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.TableSnapshot;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ class EntryFuzzTest {
         ServerLogEntry entry;
         try {
             entry = ServerLogEntry.decode(bytes);
-        } catch (UnreadableDocumentException e) {
+        } catch (UnreadableDataException e) {
             RefusalChecks.check(e);
             return;
         }

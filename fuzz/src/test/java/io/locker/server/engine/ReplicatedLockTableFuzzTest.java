@@ -3,7 +3,7 @@ package io.locker.server.engine;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.locker.fuzz.RefusalChecks;
 import io.locker.statemachine.Command;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class ReplicatedLockTableFuzzTest {
         ReplicatedLockTable read = new ReplicatedLockTable();
         try {
             read.load(new ByteArrayInputStream(bytes));
-        } catch (UnreadableDocumentException e) {
+        } catch (UnreadableDataException e) {
             RefusalChecks.check(e);
             return;
         }

@@ -1,7 +1,7 @@
 package io.locker.server.http;
 
+import io.locker.server.http.request.ApiRequestParser;
 import io.locker.server.http.request.Problem;
-import io.locker.server.http.request.RequestReader;
 import io.locker.server.http.request.Route;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -50,7 +50,7 @@ final class RequestByteDecoder {
         try {
             String uri = HttpConnection.target(request, HttpLimits.defaults().sizes())
                     .uri();
-            RequestReader.Arrived arrived = new RequestReader.Arrived(
+            ApiRequestParser.Arrived arrived = new ApiRequestParser.Arrived(
                     request.method().name(),
                     uri,
                     request.headers().get(HttpHeaderNames.CONTENT_TYPE, ""),
@@ -68,10 +68,10 @@ final class RequestByteDecoder {
      * @param arrived the request
      * @return what it wants, or the status and the sentence with which it is refused
      */
-    static String read(RequestReader.Arrived arrived) {
+    static String read(ApiRequestParser.Arrived arrived) {
         try {
             Route.Found route = Route.find(arrived.method(), arrived.path());
-            return new RequestReader(() -> "word").read(route, arrived).toString();
+            return new ApiRequestParser(() -> "word").read(route, arrived).toString();
         } catch (Problem.Refused e) {
             return refusal(e);
         }

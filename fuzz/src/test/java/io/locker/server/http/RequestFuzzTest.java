@@ -2,7 +2,7 @@ package io.locker.server.http;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.code_intelligence.jazzer.mutation.annotation.NotNull;
-import io.locker.server.http.request.RequestReader.Arrived;
+import io.locker.server.http.request.ApiRequestParser.Arrived;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.Arguments;

@@ -1,6 +1,6 @@
 package io.locker.server.access;
 
-import io.locker.server.groups.GroupSource;
+import io.locker.server.groups.GroupDirectorySettings;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,10 +35,11 @@ final class AccessRules {
     private final Map<Allowed, Integer> allowed;
 
     private final Map<String, Set<String>> members;
-    private final Set<GroupSource> directories;
+    private final Set<GroupDirectorySettings> directories;
     private final Map<String, UserPermissions> byUser = new HashMap<>();
 
-    private AccessRules(Map<Allowed, Integer> allowed, Map<String, Set<String>> members, Set<GroupSource> directories) {
+    private AccessRules(
+            Map<Allowed, Integer> allowed, Map<String, Set<String>> members, Set<GroupDirectorySettings> directories) {
         this.allowed = allowed;
         this.members = members;
         this.directories = Set.copyOf(directories);
@@ -68,7 +69,7 @@ final class AccessRules {
         return new AccessRules(parser.allowed, parser.members, parser.directories);
     }
 
-    Set<GroupSource> directories() {
+    Set<GroupDirectorySettings> directories() {
         return directories;
     }
 
@@ -100,7 +101,7 @@ final class AccessRules {
 
         private final Map<String, Set<String>> members = new HashMap<>();
         private final Map<Allowed, Integer> allowed = new LinkedHashMap<>();
-        private final Set<GroupSource> directories = new HashSet<>();
+        private final Set<GroupDirectorySettings> directories = new HashSet<>();
 
         void line(int number, String line) {
             String[] words = line.split(BLANKS, 2);
@@ -130,7 +131,7 @@ final class AccessRules {
                 throw new IllegalArgumentException("A directory has groups: directory ADDRESS GROUPS.");
             }
             List<String> groups = words.subList(1, words.size());
-            directories.add(GroupSource.parse(words.get(0), Set.copyOf(groups)));
+            directories.add(GroupDirectorySettings.parse(words.get(0), Set.copyOf(groups)));
             groups.forEach(this::group);
         }
 

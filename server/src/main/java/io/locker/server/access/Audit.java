@@ -32,7 +32,7 @@ public final class Audit implements AutoCloseable {
     private final TimeSource time;
     private final LongSupplier clock;
     private final Optional<AuditFile> file;
-    private final DenialCounter denials = new DenialCounter();
+    private final DenialAuditLimiter denials = new DenialAuditLimiter();
     private final ExecutorService writer;
     private volatile TimeSource.Timer timer;
 
@@ -57,7 +57,7 @@ public final class Audit implements AutoCloseable {
     }
 
     private TimeSource.Timer windowEnd() {
-        return time.at(time.nanos() + DenialCounter.WINDOW.toNanos(), () -> {
+        return time.at(time.nanos() + DenialAuditLimiter.WINDOW.toNanos(), () -> {
             endWindow();
             timer = windowEnd();
         });

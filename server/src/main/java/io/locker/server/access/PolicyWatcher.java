@@ -1,7 +1,7 @@
 package io.locker.server.access;
 
 import io.locker.server.groups.GroupCache;
-import io.locker.server.groups.GroupSource;
+import io.locker.server.groups.GroupDirectorySettings;
 import io.locker.server.tls.WatchedFiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +35,7 @@ final class PolicyWatcher implements AutoCloseable {
     }
 
     /** What the files say, with a cache for each directory that they name. */
-    private record Loaded(Policy written, Map<GroupSource, GroupCache> caches) {}
+    private record Loaded(Policy written, Map<GroupDirectorySettings, GroupCache> caches) {}
 
     /** Reads the files and asks their directories; throws IllegalArgumentException if a file cannot be read. */
     PolicyWatcher(AccessFiles access, Duration every, Runnable onChange) {
@@ -58,9 +58,9 @@ final class PolicyWatcher implements AutoCloseable {
         loading.lock();
         try {
             Policy written = files.value();
-            Map<GroupSource, GroupCache> old = new HashMap<>(loaded.caches());
-            Map<GroupSource, GroupCache> caches = new HashMap<>();
-            for (GroupSource source : written.rules().directories()) {
+            Map<GroupDirectorySettings, GroupCache> old = new HashMap<>(loaded.caches());
+            Map<GroupDirectorySettings, GroupCache> caches = new HashMap<>();
+            for (GroupDirectorySettings source : written.rules().directories()) {
                 GroupCache kept = old.remove(source);
                 caches.put(source, kept != null ? kept : GroupCache.start(source, this::resolve));
             }

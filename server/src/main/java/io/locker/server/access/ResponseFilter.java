@@ -5,7 +5,7 @@ import io.locker.service.ServiceMessage;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.Event;
 import io.locker.statemachine.Grant;
-import io.locker.statemachine.LockDocument;
+import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.Reply;
 import java.util.List;
 
@@ -36,7 +36,8 @@ final class ResponseFilter {
             return new ServiceMessage.SessionResumed(resumed.id(), resumed.alive(), standings);
         }
         if (answer instanceof ServiceMessage.LockInspected looked) {
-            String document = LockDocument.renamed(looked.document(), claim -> shown(claim, rights), naming::toUser);
+            String document =
+                    LockDocumentCodec.renamed(looked.document(), claim -> shown(claim, rights), naming::toUser);
             return new ServiceMessage.LockInspected(looked.id(), document, looked.waiting(), looked.now());
         }
         return answer;

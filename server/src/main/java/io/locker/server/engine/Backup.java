@@ -3,8 +3,8 @@ package io.locker.server.engine;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.statemachine.LockTable;
-import io.locker.statemachine.UnreadableDocumentException;
-import io.locker.wire.ChecksumLine;
+import io.locker.statemachine.UnreadableDataException;
+import io.locker.wire.FileChecksumTrailer;
 import java.io.BufferedInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * All that is in the table at one position of the log, as a file: a line with version, index, term and node, the
- * snapshot, and a {@linkplain ChecksumLine seal}.
+ * snapshot, and a {@linkplain FileChecksumTrailer seal}.
  *
  * <pre>
  * locker-backup 1 812 3 10.0.0.1:7422
@@ -82,7 +82,7 @@ public record Backup(Position position, List<byte[]> chunks) {
         String head = MAGIC + VERSION + ' ' + at.index() + ' ' + at.term() + ' ' + node + '\n';
         chunks.add(head.getBytes(StandardCharsets.UTF_8));
         chunks.addAll(image.chunks());
-        ChecksumLine seal = new ChecksumLine();
+        FileChecksumTrailer seal = new FileChecksumTrailer();
         chunks.forEach(seal::add);
         chunks.add(seal.line());
         return new Backup(at, chunks);
@@ -97,15 +97,15 @@ public record Backup(Position position, List<byte[]> chunks) {
      */
     public static InitialLogState read(Path file) {
         try {
-            long length = ChecksumLine.check(file);
+            long length = FileChecksumTrailer.check(file);
             try (InputStream in = new Part(new BufferedInputStream(Files.newInputStream(file), BUFFER), length)) {
                 return read(in, file);
             }
-        } catch (ChecksumLine.ChecksumMismatchException e) {
+        } catch (FileChecksumTrailer.ChecksumMismatchException e) {
             throw new LogException("The back-up is not complete, or damaged, or none. file=" + file, e);
         } catch (IOException e) {
             throw new LogException("The back-up cannot be read. file=" + file + " why=\"" + e + "\"", e);
-        } catch (UnreadableDocumentException | NumberFormatException e) {
+        } catch (UnreadableDataException | NumberFormatException e) {
             throw new LogException(
                     "This version cannot read the back-up. file=" + file + " why=\"" + e.getMessage() + "\"", e);
         }

@@ -4,7 +4,7 @@ import io.locker.replica.LogEntryCodec;
 import io.locker.service.ServiceCall;
 import io.locker.service.ServiceMessage;
 import io.locker.statemachine.Command;
-import io.locker.tableclient.ServiceMessageFactory;
+import io.locker.tableclient.ServiceMessageTranslator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,7 +45,7 @@ final class QueuedClientConnection implements ClientConnection {
     private static String textOf(ServiceCall call) {
         boolean written = call instanceof ServiceCall.ExecuteCommand carry
                 && !(carry.command() instanceof Command.Heartbeat)
-                && ServiceMessageFactory.isOfClients(carry.command());
+                && ServiceMessageTranslator.isOfClients(carry.command());
         return written ? LogEntryCodec.line(((ServiceCall.ExecuteCommand) call).command()) : "";
     }
 

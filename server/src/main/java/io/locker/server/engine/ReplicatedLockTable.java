@@ -3,8 +3,8 @@ package io.locker.server.engine;
 import io.locker.server.log.LogStateMachine;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.TableSnapshot;
-import io.locker.statemachine.UnreadableDocumentException;
-import io.locker.tableclient.ServiceMessageFactory;
+import io.locker.statemachine.UnreadableDataException;
+import io.locker.tableclient.ServiceMessageTranslator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -34,7 +34,7 @@ final class ReplicatedLockTable {
     private static final int CHUNK = 1 << 16;
 
     private @Nullable LockTable table;
-    private @Nullable ServiceMessageFactory words;
+    private @Nullable ServiceMessageTranslator words;
     private long index;
     private boolean restored;
 
@@ -45,14 +45,14 @@ final class ReplicatedLockTable {
     }
 
     /** Returns what speaks about the table. */
-    ServiceMessageFactory words() {
-        ServiceMessageFactory present = words;
-        return present != null ? present : new ServiceMessageFactory(table());
+    ServiceMessageTranslator words() {
+        ServiceMessageTranslator present = words;
+        return present != null ? present : new ServiceMessageTranslator(table());
     }
 
     private void become(LockTable fresh) {
         table = fresh;
-        words = new ServiceMessageFactory(fresh);
+        words = new ServiceMessageTranslator(fresh);
     }
 
     long index() {
@@ -146,7 +146,7 @@ final class ReplicatedLockTable {
     /**
      * Reads what an image wrote, in place of all there is.
      *
-     * @throws UnreadableDocumentException if it is damaged, or a later version wrote it
+     * @throws UnreadableDataException if it is damaged, or a later version wrote it
      */
     void load(InputStream in) throws IOException {
         SnapshotLineReader lines = new SnapshotLineReader(in);
@@ -160,8 +160,7 @@ final class ReplicatedLockTable {
     private void load(SnapshotLineReader lines) {
         String head = lines.hasNext() ? lines.next() : "";
         if (!head.startsWith(MAGIC)) {
-            throw new UnreadableDocumentException(
-                    "The snapshot is of another version of Locker, or of something else.");
+            throw new UnreadableDataException("The snapshot is of another version of Locker, or of something else.");
         }
         if (head.equals(EMPTY) && !lines.hasNext()) {
             table = null;
@@ -173,14 +172,14 @@ final class ReplicatedLockTable {
         String[] said = head.substring(MAGIC.length()).split(" ", -1);
         boolean marked = said.length == 3 && said[2].equals(RESTORED);
         if ((said.length != 2 && !marked) || !said[0].matches(NUMBER)) {
-            throw new UnreadableDocumentException(
+            throw new UnreadableDataException(
                     "The snapshot is damaged: its first line makes no sense. head=\"" + head + '"');
         }
         TableSnapshot.Digest digest = digest(said[0], marked);
         LockTable read = TableSnapshot.read(lines, ServerLimits.TABLE, digest);
         String value = Long.toHexString(digest.value());
         if (!said[1].equals(value)) {
-            throw new UnreadableDocumentException(
+            throw new UnreadableDataException(
                     "The snapshot is damaged: what was read has another digest. head=\"" + head + "\" digest=" + value);
         }
         index = Long.parseLong(said[0]);

@@ -12,7 +12,7 @@ import io.locker.statemachine.Event;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.LockTable.CommandResult;
 import io.locker.statemachine.Reply;
-import io.locker.tableclient.ServiceMessageFactory;
+import io.locker.tableclient.ServiceMessageTranslator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -55,7 +55,7 @@ final class ServerCore {
     private TableStatisticsCollector scanner = new TableStatisticsCollector();
     private long opened;
     private SessionExpiry sessionExpiry = new SessionExpiry();
-    private @Nullable LeaderTermClock leadership;
+    private @Nullable LeaderTermState leadership;
     private Optional<String> leader = Optional.empty();
 
     /**
@@ -78,7 +78,7 @@ final class ServerCore {
     }
 
     boolean serves() {
-        LeaderTermClock now = leadership;
+        LeaderTermState now = leadership;
         return now != null && now.serves();
     }
 
@@ -163,7 +163,7 @@ final class ServerCore {
     }
 
     private void carry(ClientCall call, Command command, long now) {
-        if (!ServiceMessageFactory.isOfClients(command)) {
+        if (!ServiceMessageTranslator.isOfClients(command)) {
             call.fail(new NotPermittedException("A client may not send this command. command=" + command, null));
             return;
         }
@@ -193,7 +193,7 @@ final class ServerCore {
     void leads(long term, long now, long time) {
         stopLeading(Optional.empty());
         memoryLimit.countAnew();
-        leadership = new LeaderTermClock(term, now, Math.max(served.table().time(), time));
+        leadership = new LeaderTermState(term, now, Math.max(served.table().time(), time));
     }
 
     /** This node leads no more: ends all connections. */
@@ -220,7 +220,7 @@ final class ServerCore {
     /** Returns the next entry to append; null if there is nothing to say or enough is under way. */
     @Nullable
     AppendBatch next(long now) {
-        LeaderTermClock leading = leadership;
+        LeaderTermState leading = leadership;
         if (leading == null || !backlog.hasRoom()) {
             return null;
         }
@@ -239,7 +239,7 @@ final class ServerCore {
     }
 
     /** Before it serves, a cluster that was restored raises tokens above all that were granted after the back-up. */
-    private List<Command> announcement(LeaderTermClock leading, long now) {
+    private List<Command> announcement(LeaderTermState leading, long now) {
         Command begins = new Command.NewTerm(leading.term());
         if (!served.isRestored()) {
             return List.of(begins);
@@ -256,7 +256,7 @@ final class ServerCore {
     /** An entry of this node will not be applied, as far as is known. */
     void failed(long number, AppendFailure failure, long now) {
         AppendBatch batch = backlog.take(number);
-        LeaderTermClock leading = leadership;
+        LeaderTermState leading = leadership;
         if (batch == null || leading == null) {
             return;
         }
@@ -300,7 +300,7 @@ final class ServerCore {
     }
 
     private void tell(Command command, CommandResult step, @Nullable ClientCall call, long now) {
-        LeaderTermClock leading = leadership;
+        LeaderTermState leading = leadership;
         if (leading == null) {
             return;
         }
@@ -317,7 +317,7 @@ final class ServerCore {
                 attach(open.session(), connection);
             }
         }
-        ServiceMessageFactory words = served.words();
+        ServiceMessageTranslator words = served.words();
         for (ServiceMessage.SessionEvent happened : words.happened(command, step)) {
             Event event = happened.event();
             ClientConnectionState listener = connectionsBySession.get(event.session());
@@ -378,7 +378,7 @@ final class ServerCore {
 
     private void answer(ClientCall call, long now) {
         LockTable table = served.table();
-        ServiceMessageFactory words = served.words();
+        ServiceMessageTranslator words = served.words();
         ServiceCall asks = call.call();
         if (asks instanceof ServiceCall.ExecuteCommand carry && carry.command() instanceof Command.Heartbeat beat) {
             if (!sessionExpiry.deferWhileExpiring(beat.session(), call)) {
@@ -405,14 +405,14 @@ final class ServerCore {
     }
 
     private long time(long now) {
-        LeaderTermClock leading = leadership;
+        LeaderTermState leading = leadership;
         long table = served.table().time();
         return leading == null ? table : Math.max(table, leading.time(now));
     }
 
     /** Returns when to look for something to do if nothing happens until then. */
     long due(long now) {
-        LeaderTermClock leading = leadership;
+        LeaderTermState leading = leadership;
         if (leading == null || !backlog.hasRoom()) {
             return now + NEVER;
         }

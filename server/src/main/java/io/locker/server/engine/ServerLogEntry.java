@@ -2,7 +2,7 @@ package io.locker.server.engine;
 
 import io.locker.replica.LogEntry;
 import io.locker.replica.LogEntryCodec;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -33,13 +33,13 @@ record ServerLogEntry(long time, LogEntry entry) {
     /**
      * Reads an entry.
      *
-     * @throws UnreadableDocumentException if a later version wrote it, or something else
+     * @throws UnreadableDataException if a later version wrote it, or something else
      */
     static ServerLogEntry decode(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         int end = text.indexOf('\n');
         if (end < 0 || !text.startsWith(MAGIC)) {
-            throw new UnreadableDocumentException(
+            throw new UnreadableDataException(
                     "The entry is of another version of Locker, or of something else. begin=\""
                             + text.substring(0, Math.min(text.length(), 40)) + "\"");
         }
@@ -47,7 +47,7 @@ record ServerLogEntry(long time, LogEntry entry) {
             long time = Long.parseLong(text, MAGIC.length(), end, 10);
             return new ServerLogEntry(time, LogEntryCodec.decode(text.substring(end + 1)));
         } catch (NumberFormatException e) {
-            throw new UnreadableDocumentException("The time of the entry cannot be read.", e);
+            throw new UnreadableDataException("The time of the entry cannot be read.", e);
         }
     }
 }

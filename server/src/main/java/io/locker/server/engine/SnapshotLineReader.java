@@ -1,6 +1,6 @@
 package io.locker.server.engine;
 
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -35,7 +35,7 @@ final class SnapshotLineReader implements Iterator<String> {
     /**
      * Returns the next line.
      *
-     * @throws UnreadableDocumentException if it has no end, or is no text
+     * @throws UnreadableDataException if it has no end, or is no text
      * @throws UncheckedIOException if it cannot be read
      */
     @Override
@@ -68,7 +68,7 @@ final class SnapshotLineReader implements Iterator<String> {
         while (end == to) {
             line.append(chars, from, to - from);
             if (!fill()) {
-                throw new UnreadableDocumentException("The snapshot is not complete: its last line has no end.");
+                throw new UnreadableDataException("The snapshot is not complete: its last line has no end.");
             }
             end = end();
         }
@@ -83,7 +83,7 @@ final class SnapshotLineReader implements Iterator<String> {
             to = Math.max(0, reader.read(chars, 0, CHUNK));
             return to > 0;
         } catch (CharacterCodingException e) {
-            throw new UnreadableDocumentException("The snapshot is damaged: it is no text.", e);
+            throw new UnreadableDataException("The snapshot is damaged: it is no text.", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

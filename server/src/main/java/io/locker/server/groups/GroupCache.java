@@ -16,8 +16,8 @@ import java.util.concurrent.Executor;
 public final class GroupCache implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(GroupCache.class.getName());
 
-    private final GroupSource source;
-    private final GroupDirectory directory;
+    private final GroupDirectorySettings source;
+    private final UserGroupDirectory directory;
     private final TimeSource time;
     private final Executor background;
     private final Runnable onChange;
@@ -30,7 +30,12 @@ public final class GroupCache implements AutoCloseable {
 
     private record Answer(Map<String, Set<String>> members, long expiresAt) {}
 
-    GroupCache(GroupSource source, GroupDirectory directory, TimeSource time, Executor background, Runnable onChange) {
+    GroupCache(
+            GroupDirectorySettings source,
+            UserGroupDirectory directory,
+            TimeSource time,
+            Executor background,
+            Runnable onChange) {
         this.source = source;
         this.directory = directory;
         this.time = time;
@@ -46,7 +51,7 @@ public final class GroupCache implements AutoCloseable {
      * @param onChange runs on a thread of its own when the members may have changed
      * @return the cache, to be closed
      */
-    public static GroupCache start(GroupSource source, Runnable onChange) {
+    public static GroupCache start(GroupDirectorySettings source, Runnable onChange) {
         GroupCache cache =
                 new GroupCache(source, source.directory(), TimeSource.system(), GroupCache::onNewThread, onChange);
         onNewThread(cache::refresh);
@@ -62,7 +67,7 @@ public final class GroupCache implements AutoCloseable {
 
     /** Waits until the first look-up has succeeded or failed, for ten seconds at most. */
     public void awaitFirstLookUp() {
-        time.await(time.nanos() + GroupDirectory.TIMEOUT.toNanos(), firstLookUp);
+        time.await(time.nanos() + UserGroupDirectory.TIMEOUT.toNanos(), firstLookUp);
     }
 
     /**

@@ -50,7 +50,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 record LdapGroupDirectory(
         HostPort server, boolean ldaps, Optional<Path> startTlsCa, LdapName base, Optional<Login> login)
-        implements GroupDirectory {
+        implements UserGroupDirectory {
     private static final System.Logger LOG = System.getLogger(LdapGroupDirectory.class.getName());
     private static final Pattern FORM = Pattern.compile("//([^/,]+)/(.+)");
     private static final String EXAMPLE = "ldaps://host/ou=groups,dc=example,dc=org";

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The groups in the map {@code group.byname} of a NIS domain. */
-record NisGroupDirectory(NisAddress address) implements GroupDirectory {
+record NisGroupDirectory(NisAddress address) implements UserGroupDirectory {
     private static final int FIELDS = 4;
 
     @Override

@@ -18,7 +18,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.Reply;
-import io.locker.tableclient.ServiceMessageFactory;
+import io.locker.tableclient.ServiceMessageTranslator;
 import io.netty.util.concurrent.EventExecutor;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -56,12 +56,12 @@ final class ClaimController {
     }
 
     void acquire(Exchange exchange, EngineConnection connection, ApiRequest.Acquire wanted) {
-        new ClaimRequestHandler(exchange, connection, this, ClaimRequestParameters.of(wanted, limits.longestWait()))
+        new PendingClaimRequest(exchange, connection, this, ClaimRequestParameters.of(wanted, limits.longestWait()))
                 .acquire(wanted);
     }
 
     void await(Exchange exchange, EngineConnection connection, ApiRequest.Await wanted) {
-        new ClaimRequestHandler(exchange, connection, this, ClaimRequestParameters.of(wanted, limits.longestWait()))
+        new PendingClaimRequest(exchange, connection, this, ClaimRequestParameters.of(wanted, limits.longestWait()))
                 .await();
     }
 
@@ -153,7 +153,7 @@ final class ClaimController {
         look(connection, exchange.loop(), operation.name())
                 .whenComplete(exchange.then(looked -> exchange.fail(ProblemMapper.busy(
                         operation.name(),
-                        ServiceMessageFactory.lock(operation.name(), looked),
+                        ServiceMessageTranslator.lock(operation.name(), looked),
                         looked.waiting(),
                         looked.now()))));
     }

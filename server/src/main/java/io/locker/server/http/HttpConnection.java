@@ -1,10 +1,10 @@
 package io.locker.server.http;
 
 import io.locker.server.access.Credentials;
+import io.locker.server.http.request.ApiRequestParser;
+import io.locker.server.http.request.ApiRequestParser.Arrived;
 import io.locker.server.http.request.CrossSiteCheck;
 import io.locker.server.http.request.Problem;
-import io.locker.server.http.request.RequestReader;
-import io.locker.server.http.request.RequestReader.Arrived;
 import io.locker.server.http.request.RequestTarget;
 import io.locker.server.http.request.Response;
 import io.locker.server.http.request.Route;
@@ -49,7 +49,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         RequestRouter front();
 
         /** Returns who reads requests. */
-        RequestReader reader();
+        ApiRequestParser reader();
 
         /** Returns how the front is reached. */
         HttpSettings settings();

@@ -1,7 +1,7 @@
 package io.locker.server.http;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.server.http.request.RequestReader;
+import io.locker.server.http.request.ApiRequestParser;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -45,7 +45,7 @@ public final class HttpEndpoint implements AutoCloseable {
 
     /** What all connections share. */
     private record SharedConnectionContext(
-            RequestRouter front, RequestReader reader, HttpSettings settings, HttpMetrics metrics)
+            RequestRouter front, ApiRequestParser reader, HttpSettings settings, HttpMetrics metrics)
             implements HttpConnection.HttpConnectionContext {}
 
     private HttpEndpoint(HttpSettings settings, HttpEndpointContext node) {
@@ -59,7 +59,7 @@ public final class HttpEndpoint implements AutoCloseable {
                 connections,
                 new ClaimController(limits.serving(), node.time(), node.engine()),
                 views);
-        shared = new SharedConnectionContext(front, new RequestReader(words()), settings, metrics);
+        shared = new SharedConnectionContext(front, new ApiRequestParser(words()), settings, metrics);
         ChannelFuture bound = new ServerBootstrap()
                 .group(network)
                 .channel(NioServerSocketChannel.class)

@@ -11,7 +11,7 @@ import io.locker.service.ServiceMessage.NamesListed;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.LockView;
 import io.locker.statemachine.Reply;
-import io.locker.tableclient.ServiceMessageFactory;
+import io.locker.tableclient.ServiceMessageTranslator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +60,7 @@ final class LockAdministrationController {
             return;
         }
         ClaimController.look(connection, exchange.loop(), wanted.name()).whenComplete(exchange.then(looked -> {
-            LockView lock = ServiceMessageFactory.lock(wanted.name(), looked);
+            LockView lock = ServiceMessageTranslator.lock(wanted.name(), looked);
             long token = token(lock);
             if (token == 0) {
                 exchange.fail(notHeld(wanted.name()));

@@ -7,7 +7,7 @@ import io.locker.statemachine.Claim;
 import io.locker.statemachine.Demand;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.LockView;
-import io.locker.tableclient.ServiceMessageFactory;
+import io.locker.tableclient.ServiceMessageTranslator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,7 +21,7 @@ final class LockJson {
     private LockJson() {}
 
     static Map<String, Object> lock(LockName name, LockInspected looked) {
-        LockView lock = ServiceMessageFactory.lock(name, looked);
+        LockView lock = ServiceMessageTranslator.lock(name, looked);
         return new Json.Fields()
                 .put("name", name.value())
                 .put("free", lock.grants().isEmpty() && lock.lingering().isEmpty())

@@ -38,7 +38,7 @@ final class MembershipChanges {
 
     /** Takes a node in, in place of a member of that name with another data directory. */
     CompletableFuture<Void> add(String address) {
-        PeerId unused = RaftLog.peer(address);
+        PeerId unused = RaftReplicatedLog.peer(address);
         return whenDone(
                 NOT_TAKEN_IN + " node=" + address, done -> aside(0).execute(() -> find(address, ATTEMPTS, done)));
     }
@@ -55,7 +55,7 @@ final class MembershipChanges {
     private void find(String address, int attempts, Closure done) {
         CompletableFuture<Void> unused = questions.ask(address, own.get()).handle((said, why) -> {
             if (why == null && said.isEmpty()) {
-                takeIn(RaftLog.peer(address), attempts, done);
+                takeIn(RaftReplicatedLog.peer(address), attempts, done);
             } else if (why == null && said.get().part() != PeerDiscoveryResponse.Activity.EMPTY) {
                 takeIn(said.get().identity().peer(), attempts, done);
             } else if (attempts > 1) {
@@ -136,7 +136,7 @@ final class MembershipChanges {
 
     /** Returns the member of a name. */
     PeerId member(String address) {
-        PeerId plain = RaftLog.peer(address);
+        PeerId plain = RaftReplicatedLog.peer(address);
         return node.get().listPeers().stream()
                 .filter(member -> member.getEndpoint().equals(plain.getEndpoint()))
                 .findFirst()

@@ -44,7 +44,7 @@ record NodeIdentity(String node, int incarnation, int number, Map<String, Intege
 
     /** Returns its name in the engine. */
     PeerId peer() {
-        PeerId plain = RaftLog.peer(node);
+        PeerId plain = RaftReplicatedLog.peer(node);
         return new PeerId(plain.getEndpoint(), number);
     }
 

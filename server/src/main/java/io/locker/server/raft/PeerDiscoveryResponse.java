@@ -39,7 +39,7 @@ record PeerDiscoveryResponse(NodeIdentity identity, Activity part, String group,
 
     /** Returns the name of a node that the engine calls so. */
     static String name(String member) {
-        return RaftLog.peer(member).getEndpoint().toString();
+        return RaftReplicatedLog.peer(member).getEndpoint().toString();
     }
 
     String text() {

@@ -67,7 +67,7 @@ final class PeerStatusClient implements AutoCloseable {
                 }
             }
         };
-        var unused = client.invokeWithDone(RaftLog.peer(node).getEndpoint(), question, done, MILLIS);
+        var unused = client.invokeWithDone(RaftReplicatedLog.peer(node).getEndpoint(), question, done, MILLIS);
         return answer.orTimeout(2 * MILLIS, TimeUnit.MILLISECONDS);
     }
 

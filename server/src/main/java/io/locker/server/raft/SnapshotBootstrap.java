@@ -30,7 +30,7 @@ final class SnapshotBootstrap {
         this.settings = settings;
         this.index = index;
         this.term = term;
-        members = settings.group().nodes().stream().map(RaftLog::peer).toList();
+        members = settings.group().nodes().stream().map(RaftReplicatedLog::peer).toList();
     }
 
     void write(LogStateMachine.Image image) {

@@ -3,7 +3,7 @@ package io.locker.server.access;
 import io.locker.server.engine.EngineSettings;
 import io.locker.server.engine.ServerEngine;
 import io.locker.server.engine.ServerLimits;
-import io.locker.server.raft.RaftLog;
+import io.locker.server.raft.RaftReplicatedLog;
 import io.locker.server.raft.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
@@ -51,7 +51,7 @@ final class AccessControlledNode implements AutoCloseable {
         RaftSettings raft = new RaftSettings(data, name, "127.0.0.1", members, ELECTION_TIMEOUT);
         return new ServerEngine(
                 new EngineSettings(name, name, ServerLimits.defaults(), Duration.ofSeconds(2)),
-                machine -> RaftLog.open(raft, machine),
+                machine -> RaftReplicatedLog.open(raft, machine),
                 TimeSource.system(),
                 () -> NOON);
     }

@@ -65,7 +65,7 @@ class AuditTest {
         List<String> lines = written(audit ->
                 IntStream.range(0, 100_000).forEach(i -> audit.denied("user" + i % 50_000, Permission.BREAK, "a")));
 
-        assertThat(lines).hasSize(2 * DenialCounter.KINDS + 1);
+        assertThat(lines).hasSize(2 * DenialAuditLimiter.KINDS + 1);
         assertThat(lines.get(lines.size() - 1)).contains("\"what\":\"others\",\"times\":\"99968\"");
     }
 

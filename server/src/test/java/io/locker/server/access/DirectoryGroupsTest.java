@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.NotPermittedException;
-import io.locker.server.groups.GroupSource;
+import io.locker.server.groups.GroupDirectorySettings;
 import io.locker.service.ServiceMessage;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.LdapLaunchConfig;
@@ -103,7 +103,7 @@ class DirectoryGroupsTest {
         assertThat(AccessRules.parse("directory " + address + " writers # remark" + ALLOW)
                         .directories())
                 .singleElement()
-                .extracting(GroupSource::groups)
+                .extracting(GroupDirectorySettings::groups)
                 .isEqualTo(Set.of("writers"));
     }
 }

@@ -12,7 +12,7 @@ import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Demand;
 import io.locker.statemachine.Event;
-import io.locker.statemachine.LockDocument;
+import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.Reply;
 import io.locker.testkit.Await;
 import java.nio.file.Path;
@@ -229,10 +229,12 @@ class StolenSessionTest {
         bob.execute(bob.acquire("s9", 1, "orders"));
 
         LockName orders = new LockName("orders");
-        assertThat(LockDocument.decode(orders, ann.document("orders"), 1, 0).queue())
+        assertThat(LockDocumentCodec.decode(orders, ann.document("orders"), 1, 0)
+                        .queue())
                 .extracting(claim -> claim.id().session())
                 .containsExactly("bob!s9");
-        assertThat(LockDocument.decode(orders, bob.document("orders"), 1, 0).queue())
+        assertThat(LockDocumentCodec.decode(orders, bob.document("orders"), 1, 0)
+                        .queue())
                 .extracting(claim -> claim.id().session())
                 .containsExactly("s9");
     }

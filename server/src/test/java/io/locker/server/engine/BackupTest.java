@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.server.log.LogException;
-import io.locker.server.raft.RaftLog;
+import io.locker.server.raft.RaftReplicatedLog;
 import io.locker.server.raft.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.TestServers;
-import io.locker.wire.ChecksumLine;
+import io.locker.wire.FileChecksumTrailer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,13 +68,15 @@ final class BackupTest {
     private ServerEngine start(RaftSettings raft, long clock) {
         EngineSettings settings =
                 new EngineSettings(raft.address(), raft.address(), ServerLimits.defaults(), Duration.ofSeconds(2));
-        return new ServerEngine(settings, machine -> RaftLog.open(raft, machine), TimeSource.system(), () -> clock);
+        return new ServerEngine(
+                settings, machine -> RaftReplicatedLog.open(raft, machine), TimeSource.system(), () -> clock);
     }
 
     private RaftSettings begin() {
         RaftSettings raft = settings("next", List.of("self"));
         Backup.InitialLogState beginning = Backup.read(file);
-        RaftLog.begin(raft, beginning.position().index(), beginning.position().term(), beginning.image());
+        RaftReplicatedLog.begin(
+                raft, beginning.position().index(), beginning.position().term(), beginning.image());
         return raft;
     }
 
@@ -125,7 +127,7 @@ final class BackupTest {
 
     @Test
     void aDirectoryThatHoldsSomethingIsLeftAlone() {
-        assertThatThrownBy(() -> RaftLog.begin(
+        assertThatThrownBy(() -> RaftReplicatedLog.begin(
                         new RaftSettings(
                                 nodes.directory(0),
                                 "127.0.0.1:1",
@@ -141,7 +143,7 @@ final class BackupTest {
 
     private void refused(String changed, boolean sealed, String sentence) throws IOException {
         byte[] bytes = changed.getBytes(StandardCharsets.UTF_8);
-        ChecksumLine seal = new ChecksumLine();
+        FileChecksumTrailer seal = new FileChecksumTrailer();
         seal.add(bytes);
         Path other = Files.write(root.resolve("other"), bytes);
         if (sealed) {

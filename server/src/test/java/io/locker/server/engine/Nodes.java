@@ -2,7 +2,7 @@ package io.locker.server.engine;
 
 import io.locker.server.log.ReplicatedLog;
 import io.locker.server.raft.LeaderPin;
-import io.locker.server.raft.RaftLog;
+import io.locker.server.raft.RaftReplicatedLog;
 import io.locker.server.raft.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
@@ -100,7 +100,7 @@ public final class Nodes implements AutoCloseable {
         EngineSettings settings = new EngineSettings(address(node), address(node), limits, Duration.ofSeconds(2));
         ServerEngine server = new ServerEngine(
                 settings,
-                machine -> RaftLog.open(raft, machine),
+                machine -> RaftReplicatedLog.open(raft, machine),
                 TimeSource.system(),
                 () -> (System.currentTimeMillis() + aheadMillis.get()) * 1_000);
         running.put(node, server);

@@ -11,7 +11,7 @@ import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.Demand;
-import io.locker.statemachine.UnreadableDocumentException;
+import io.locker.statemachine.UnreadableDataException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -124,7 +124,7 @@ class ReplicatedLockTableTest {
 
             assertThat(thrown)
                     .as(what)
-                    .isInstanceOf(UnreadableDocumentException.class)
+                    .isInstanceOf(UnreadableDataException.class)
                     .hasMessageMatching("(?s)[A-Z].*\\..*");
             assertThat(read.index()).as(what).isZero();
         }
@@ -211,7 +211,7 @@ class ReplicatedLockTableTest {
             byte[] changed = text.replace(there, other.replace(" (", "%20(")).getBytes(StandardCharsets.UTF_8);
 
             assertThatThrownBy(() -> loaded(changed))
-                    .isInstanceOf(UnreadableDocumentException.class)
+                    .isInstanceOf(UnreadableDataException.class)
                     .hasMessageStartingWith(sentence);
         }
     }

@@ -13,8 +13,8 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.Reply;
 import io.locker.statemachine.TableSnapshot;
-import io.locker.statemachine.UnreadableDocumentException;
-import io.locker.testkit.sim.log.ServiceWorld;
+import io.locker.statemachine.UnreadableDataException;
+import io.locker.testkit.sim.table.ServiceWorld;
 import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.SeededRandom;
 import java.nio.charset.StandardCharsets;
@@ -131,7 +131,7 @@ final class ServerBugs {
         Snapshot changed = new Snapshot(snapshot.index(), String.join("\n", lines) + "\n");
         try {
             return changed.table().index() > 0 ? changed : snapshot;
-        } catch (UnreadableDocumentException e) {
+        } catch (UnreadableDataException e) {
             return snapshot; // a lock that nobody holds is noticed at once if nobody waits for it either
         }
     }

@@ -5,8 +5,8 @@ import io.locker.server.log.LogException;
 import io.locker.service.ServiceConnector.ServiceConnection;
 import io.locker.service.ServiceConnector.ServiceListener;
 import io.locker.statemachine.LockTable;
-import io.locker.testkit.sim.log.ServiceWorld;
-import io.locker.testkit.sim.log.SimulatedService;
+import io.locker.testkit.sim.table.ServiceWorld;
+import io.locker.testkit.sim.table.SimLockService;
 import io.locker.testkit.sim.world.EventScheduler;
 import io.locker.testkit.sim.world.SeededRandom;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** One to three nodes of the lock server, who leads them, and what goes wrong among them. */
-final class SimulatedCluster implements SimulatedService {
+final class SimulatedCluster implements SimLockService {
     private static final int MOST_NODES = 3;
     private static final long LEAST_PAUSE = 10 * EventScheduler.MILLI;
     private static final long LONGEST_PAUSE = 60 * EventScheduler.MILLI;

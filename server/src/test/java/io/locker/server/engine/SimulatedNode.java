@@ -7,7 +7,7 @@ import io.locker.service.ServiceConnector.ServiceConnection;
 import io.locker.service.ServiceConnector.ServiceListener;
 import io.locker.service.ServiceMessage;
 import io.locker.spi.TimeSource;
-import io.locker.testkit.sim.log.ServiceWorld;
+import io.locker.testkit.sim.table.ServiceWorld;
 import io.locker.testkit.sim.world.OrderedDelivery;
 import io.locker.testkit.sim.world.SeededRandom;
 import io.locker.testkit.sim.world.SimProcess;

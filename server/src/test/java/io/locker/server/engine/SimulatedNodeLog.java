@@ -4,7 +4,7 @@ import io.locker.server.engine.SimulatedLog.Snapshot;
 import io.locker.server.log.LogStateMachine;
 import io.locker.server.log.LogStatus;
 import io.locker.server.log.ReplicatedLog;
-import io.locker.testkit.sim.log.ServiceWorld;
+import io.locker.testkit.sim.table.ServiceWorld;
 import io.locker.testkit.sim.world.EventScheduler;
 import io.locker.testkit.sim.world.NetworkLink;
 import io.locker.testkit.sim.world.OrderedDelivery;

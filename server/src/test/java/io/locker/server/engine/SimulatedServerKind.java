@@ -1,7 +1,7 @@
 package io.locker.server.engine;
 
 import io.locker.testkit.sim.SimulatedBackendKind;
-import io.locker.testkit.sim.log.ServiceWorld;
+import io.locker.testkit.sim.table.ServiceWorld;
 import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.SimulatedWorld;
 import java.util.Set;

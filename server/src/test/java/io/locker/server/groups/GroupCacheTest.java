@@ -19,13 +19,13 @@ class GroupCacheTest {
     private final ScriptedDirectory directory = new ScriptedDirectory();
     private final AtomicInteger changes = new AtomicInteger();
     private final GroupCache cache = new GroupCache(
-            GroupSource.parse("nis://localhost/d", Set.of("writers")),
+            GroupDirectorySettings.parse("nis://localhost/d", Set.of("writers")),
             directory,
             time,
             Runnable::run,
             changes::incrementAndGet);
 
-    private static final class ScriptedDirectory implements GroupDirectory {
+    private static final class ScriptedDirectory implements UserGroupDirectory {
         Optional<Map<String, Set<String>>> answer = Optional.of(ANN);
 
         @Override

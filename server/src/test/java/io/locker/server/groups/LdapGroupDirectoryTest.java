@@ -57,7 +57,7 @@ class LdapGroupDirectoryTest {
     private Path folder;
 
     private static Map<String, Set<String>> members(String address, String... groups) throws IOException {
-        return GroupSource.parse(address, Set.of(groups)).directory().members(Set.of(groups));
+        return GroupDirectorySettings.parse(address, Set.of(groups)).directory().members(Set.of(groups));
     }
 
     private String login(String password) throws IOException {

@@ -9,7 +9,7 @@ import io.locker.server.http.HttpClients.Client;
 import io.locker.testkit.Await;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ class HttpHammerTest {
     /** More waits end in vain on a slow machine, so the clients go on until they have had more grants than this. */
     private static final int FEW_GRANTS = CLIENTS * ROUNDS / 4;
 
-    private final FencedRegister register = new FencedRegister();
+    private final MemoryFencedResource register = new MemoryFencedResource();
     private final AtomicInteger grants = new AtomicInteger();
 
     @Test

@@ -12,7 +12,7 @@ import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.Demand;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.StateMachineLimits;
-import io.locker.tableclient.ServiceMessageFactory;
+import io.locker.tableclient.ServiceMessageTranslator;
 import org.junit.jupiter.api.Test;
 
 class LockJsonTest {
@@ -26,7 +26,8 @@ class LockJsonTest {
         Claim claim = Claim.of(id, Demand.exclusive(), new ClaimOrigin("web-1", "nightly", ""));
         table.apply(1_000, new Command.Acquire(new RequestId("s", 1, 0), name, claim, true));
         table.apply(1_000, new Command.Attach(new RequestId("s", 2, 0), id, "half", 0));
-        String json = Json.text(LockJson.lock(name, new ServiceMessageFactory(table).looked(0, name, 10, 3_001_000)));
+        String json =
+                Json.text(LockJson.lock(name, new ServiceMessageTranslator(table).looked(0, name, 10, 3_001_000)));
         assertThat(json).contains("\"value\":{\"text\":\"half\",\"ageMillis\":3000}");
         assertThat(json).contains("\"holder\":\"web-1\"").contains("\"heldForMillis\":3000");
         assertThat(json).contains("\"token\":\"1025024\"");

@@ -14,7 +14,7 @@ import io.locker.server.process.ScriptProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import io.locker.testkit.server.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +37,7 @@ class OtherLanguagesTest {
     Path root;
 
     private FencedRegisterServer resource;
-    private FencedRegister register;
+    private MemoryFencedResource register;
     private HttpCluster scene;
 
     @BeforeEach

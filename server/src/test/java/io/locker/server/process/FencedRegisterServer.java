@@ -4,7 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.locker.api.FencingToken;
 import io.locker.testkit.check.ResourceAccess;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,7 +14,7 @@ import java.util.Map;
 
 /** A fenced register that programs in any language reach: {@code /ENTER?who=node&token=9} is 200, or 409 if refused. */
 public final class FencedRegisterServer implements AutoCloseable {
-    private final FencedRegister register = new FencedRegister();
+    private final MemoryFencedResource register = new MemoryFencedResource();
     private final HttpServer server;
 
     public FencedRegisterServer() throws IOException {
@@ -23,7 +23,7 @@ public final class FencedRegisterServer implements AutoCloseable {
         server.start();
     }
 
-    public FencedRegister register() {
+    public MemoryFencedResource register() {
         return register;
     }
 

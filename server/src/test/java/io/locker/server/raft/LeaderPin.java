@@ -41,7 +41,7 @@ public final class LeaderPin {
 
     private static Optional<Node> node(ReplicatedLog log) {
         try {
-            return Optional.of(((RaftLog) log).node());
+            return Optional.of(((RaftReplicatedLog) log).node());
         } catch (IllegalStateException e) {
             return Optional.empty(); // it takes no part yet
         }

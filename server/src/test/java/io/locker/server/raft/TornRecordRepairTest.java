@@ -112,8 +112,9 @@ final class TornRecordRepairTest {
         public void stopped(LogException why) {}
     }
 
-    private RaftLog open(Notes notes) {
-        RaftLog log = RaftLog.open(new RaftSettings(root, self, "127.0.0.1", List.of(self), ELECTION), notes);
+    private RaftReplicatedLog open(Notes notes) {
+        RaftReplicatedLog log =
+                RaftReplicatedLog.open(new RaftSettings(root, self, "127.0.0.1", List.of(self), ELECTION), notes);
         Await.until("the node leads", () -> notes.term > 0);
         return log;
     }
@@ -122,7 +123,7 @@ final class TornRecordRepairTest {
     @BeforeEach
     void write() throws IOException {
         Notes notes = new Notes();
-        try (RaftLog log = open(notes)) {
+        try (RaftReplicatedLog log = open(notes)) {
             for (String entry : List.of("a", "b".repeat(LONG), "c")) {
                 append(log, notes, entry);
             }
@@ -133,7 +134,7 @@ final class TornRecordRepairTest {
         assertThat(after).isGreaterThan(before + LONG);
     }
 
-    private static void append(RaftLog log, Notes notes, String entry) {
+    private static void append(RaftReplicatedLog log, Notes notes, String entry) {
         log.append(notes.term, entry.getBytes(StandardCharsets.UTF_8), why -> {});
         Await.until("the entry is applied", () -> notes.applied.contains(entry));
     }
@@ -160,7 +161,7 @@ final class TornRecordRepairTest {
         }
 
         Notes notes = new Notes();
-        try (RaftLog log = open(notes)) {
+        try (RaftReplicatedLog log = open(notes)) {
             append(log, notes, "e");
         }
 
@@ -190,7 +191,7 @@ final class TornRecordRepairTest {
     void aLogThatIsDamagedWhereItWasConfirmedIsRefused(Damage damage) throws IOException {
         long at;
         Notes notes = new Notes();
-        try (RaftLog log = open(notes)) {
+        try (RaftReplicatedLog log = open(notes)) {
             append(log, notes, "e");
             at = Files.size(file());
             append(log, notes, "f");

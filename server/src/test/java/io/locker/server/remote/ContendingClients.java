@@ -13,7 +13,7 @@ import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ObservedHold;
 import io.locker.testkit.check.ResourceAccess;
 import io.locker.testkit.check.TokenOrder;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +33,7 @@ public final class ContendingClients implements AutoCloseable {
 
     private static final Duration HEALED = Duration.ofSeconds(5);
 
-    private final FencedRegister register = new FencedRegister();
+    private final MemoryFencedResource register = new MemoryFencedResource();
     private final List<ObservedHold> holds = Collections.synchronizedList(new ArrayList<>());
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicLong refused = new AtomicLong();

@@ -36,13 +36,13 @@ final class ContractFixture {
     private final String name = "contract/" + SCENES.incrementAndGet();
     private final List<Client> clients = new CopyOnWriteArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
-    private final TestThreads testThreads;
+    private final TestThreadGroup testThreads;
     private boolean leavesSomethingToClear;
 
     ContractFixture(LockSubject subject, TimeSource clock) {
         this.subject = subject;
         this.clock = clock;
-        testThreads = TestThreads.current();
+        testThreads = TestThreadGroup.current();
     }
 
     /** The name of the test's lock. */

@@ -14,8 +14,8 @@ import io.locker.testkit.check.ResourceAccess.Kind;
 import io.locker.testkit.check.TokenOrder;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
-import io.locker.testkit.resource.FencedRegister;
 import io.locker.testkit.resource.FencedWorker;
+import io.locker.testkit.resource.MemoryFencedResource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -166,7 +166,7 @@ abstract class CrashContract extends ContractPart {
     }
 
     private void pauseAtRandom(Random random, Duration length) throws Exception {
-        FencedRegister register = new FencedRegister();
+        MemoryFencedResource register = new MemoryFencedResource();
         long end = System.nanoTime() + length.toNanos();
         List<Client> clients = new ArrayList<>();
         List<CompletableFuture<List<ObservedHold>>> workers = new ArrayList<>();

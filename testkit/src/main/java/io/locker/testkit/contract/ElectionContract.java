@@ -17,7 +17,7 @@ import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess.Kind;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +64,7 @@ abstract class ElectionContract extends ContractPart {
     @Test
     @RunsOnEveryBackend
     void oneLeadsAtATimeAndTheLaterHasTheGreaterToken() throws Exception {
-        FencedRegister register = new FencedRegister();
+        MemoryFencedResource register = new MemoryFencedResource();
         CountDownLatch turns = new CountDownLatch(9);
         List<Candidate> candidates = new ArrayList<>();
         for (String name : List.of("a", "b", "c")) {

@@ -23,7 +23,7 @@ import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.check.ResourceAccess.Kind;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -112,7 +112,7 @@ abstract class InspectionContract extends ContractPart {
     @Test
     @DetectsKnownFault("U19")
     void aBrokenHoldIsToldAndItsWritesAreRefused() throws Exception {
-        FencedRegister register = new FencedRegister();
+        MemoryFencedResource register = new MemoryFencedResource();
         Client holder = fixture().client("stuck");
         Hold hold = take(holder);
         Client admin = fixture().client("admin");

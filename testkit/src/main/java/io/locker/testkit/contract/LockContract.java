@@ -1,7 +1,7 @@
 package io.locker.testkit.contract;
 
 import io.locker.spi.TimeSource;
-import io.locker.testkit.server.SkippedTestFailureFilter;
+import io.locker.testkit.server.SkippedTestCleanupInterceptor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * <p>Tests with random choices print {@code -Dcontract.seed=...} when they fail, to be given for a replay.
  */
 @Timeout(180)
-@ExtendWith({SkippedTestFailureFilter.class, TestThreads.Each.class})
+@ExtendWith({SkippedTestCleanupInterceptor.class, TestThreadGroup.Each.class})
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class LockContract {
     private ContractFixture fixture;

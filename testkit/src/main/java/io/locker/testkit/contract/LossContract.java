@@ -15,7 +15,7 @@ import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess.Kind;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +91,7 @@ abstract class LossContract extends ContractPart {
     @Test
     @DetectsKnownFault({"A2", "A10", "U5"})
     void aLateWriteOfAPausedHolderIsRefused() throws Exception {
-        FencedRegister register = new FencedRegister();
+        MemoryFencedResource register = new MemoryFencedResource();
         Client victim = victim();
         Hold hold = take(victim);
         assertThat(register.access(hold.token(), "victim", Kind.WRITE)).isTrue();
@@ -108,7 +108,7 @@ abstract class LossContract extends ContractPart {
     @DetectsKnownFault("A16")
     void aSleepThatStopsTheClockIsCaughtByTheToken() throws Exception {
         fixture().requires(Fault.PAUSE);
-        FencedRegister register = new FencedRegister();
+        MemoryFencedResource register = new MemoryFencedResource();
         Client sleeper = victim();
         Hold hold = take(sleeper);
         CompletableFuture<Hold> turn = queueUp(fixture().client("b"), 0);

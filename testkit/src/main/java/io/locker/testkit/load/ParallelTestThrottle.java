@@ -20,7 +20,7 @@ public final class ParallelTestThrottle implements BeforeEachCallback {
     /** Long enough for a test that has just started to show in the load. */
     private static final Duration STEP = Duration.ofMillis(100);
 
-    private static final ConcurrencyLimit LIMIT = followingTheLoad();
+    private static final ParallelTestLimit LIMIT = followingTheLoad();
 
     /** For {@link java.util.ServiceLoader}. */
     public ParallelTestThrottle() {}
@@ -36,15 +36,15 @@ public final class ParallelTestThrottle implements BeforeEachCallback {
         }
     }
 
-    private static ConcurrencyLimit followingTheLoad() {
-        ConcurrencyLimit limit = new ConcurrencyLimit();
+    private static ParallelTestLimit followingTheLoad() {
+        ParallelTestLimit limit = new ParallelTestLimit();
         Thread thread = new Thread(() -> follow(new CpuLoadMeter(CpuLoadMeter.OF_LINUX), limit), "test-throttle");
         thread.setDaemon(true);
         thread.start();
         return limit;
     }
 
-    private static void follow(CpuLoadMeter load, ConcurrencyLimit limit) {
+    private static void follow(CpuLoadMeter load, ParallelTestLimit limit) {
         while (true) {
             limit.adjust(load.sample() > MAX_THREADS_PER_PROCESSOR);
             LockSupport.parkNanos(STEP.toNanos());

@@ -29,7 +29,7 @@ public final class MemoryService implements AutoCloseable {
     private static final Capabilities CAPABILITIES = Capabilities.ofMachine(Set.of(Capability.STORE_TIME));
 
     private final LinkedBlockingQueue<Runnable> work = new LinkedBlockingQueue<>();
-    private final MemoryServiceTable table;
+    private final MemoryServiceEngine table;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean unreachable;
 
@@ -49,7 +49,7 @@ public final class MemoryService implements AutoCloseable {
      * @param limits how much the table takes
      */
     public MemoryService(TimeSource time, StateMachineLimits limits) {
-        table = new MemoryServiceTable(time, limits, this::post);
+        table = new MemoryServiceEngine(time, limits, this::post);
         Thread loop = new Thread(this::work, "locker-direct-service");
         loop.setDaemon(true);
         loop.start();
@@ -70,7 +70,7 @@ public final class MemoryService implements AutoCloseable {
         work.add(task);
     }
 
-    private <T> T ask(Function<MemoryServiceTable, T> question) {
+    private <T> T ask(Function<MemoryServiceEngine, T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         post(() -> {
             try {
@@ -185,7 +185,7 @@ public final class MemoryService implements AutoCloseable {
      * @return their number
      */
     public long applied() {
-        return ask(MemoryServiceTable::applied);
+        return ask(MemoryServiceEngine::applied);
     }
 
     /**

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** One connection of a client: what the service says is heard on a thread of its own. */
 final class MemoryServiceConnection implements ServiceConnection {
     private final ServiceListener listener;
-    private final MemoryServiceTable table;
+    private final MemoryServiceEngine table;
     private final Executor loop;
     private final ReentrantLock guard = new ReentrantLock();
     private final Condition changed = guard.newCondition();
@@ -24,7 +24,7 @@ final class MemoryServiceConnection implements ServiceConnection {
     private @Nullable BackendUnavailableException end;
     private boolean over;
 
-    MemoryServiceConnection(ServiceListener listener, MemoryServiceTable table, Executor loop) {
+    MemoryServiceConnection(ServiceListener listener, MemoryServiceEngine table, Executor loop) {
         this.listener = listener;
         this.table = table;
         this.loop = loop;

@@ -1,7 +1,7 @@
 package io.locker.testkit.sim;
 
-import io.locker.testkit.sim.log.LogWorld;
 import io.locker.testkit.sim.store.StoreWorld;
+import io.locker.testkit.sim.table.LogWorld;
 import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.SimulatedWorld;
 import io.locker.testkit.sim.world.Violation;

@@ -98,7 +98,6 @@ final class TestRerunPolicyTest {
 
         assertThat(List.<ThrowingCallable>of(
                         () -> assertThat(timeout).hasMessageContaining("certificate"),
-                        
                         () -> assertThat(timeout).hasStackTraceContaining("NOPERM"),
                         () -> assertThat(timeout).isInstanceOf(IllegalStateException.class)))
                 .allMatch(check -> TestRerunPolicy.timeRanOut(catchThrowable(check)));

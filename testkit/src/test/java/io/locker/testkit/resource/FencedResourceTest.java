@@ -69,7 +69,7 @@ final class FencedResourceTest {
     class InMemory extends Refuses {
         @Override
         FencedResource resource() {
-            return new FencedRegister();
+            return new MemoryFencedResource();
         }
     }
 

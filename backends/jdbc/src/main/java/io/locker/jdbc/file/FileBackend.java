@@ -43,7 +43,7 @@ final class FileBackend implements StoreBackend {
     private final SwapGroupCommit swaps;
     private final SqliteTransactionRunner reader;
     private final FileSessionStore sessions;
-    private final FileWakeUps watch;
+    private final FileWakeUpPoller watch;
 
     private FileBackend(FileAddress location, Duration requestTimeout, TimeSource time) {
         FileDatabase database = new FileDatabase(location, requestTimeout);
@@ -52,7 +52,7 @@ final class FileBackend implements StoreBackend {
         capabilities = new Capabilities(can, location.lookAgain(), MAX_DOCUMENT);
         writer = database.connection(Durability.DISK);
         reader = database.connection(Durability.DISK);
-        watch = new FileWakeUps(database.connection(Durability.SYSTEM), this::doChores, location.lookAgain());
+        watch = new FileWakeUpPoller(database.connection(Durability.SYSTEM), this::doChores, location.lookAgain());
         swaps = new SwapGroupCommit(writer, watch);
         sessions = new FileSessionStore(database, watch, location.sessions(), time);
     }
@@ -78,7 +78,7 @@ final class FileBackend implements StoreBackend {
     public LockRecord read(LockName name) {
         watch.markActive();
         // One statement sees one moment, without a transaction.
-        return reader.look(sql -> new FileStore(sql).read(name));
+        return reader.look(sql -> new FileRecordStore(sql).read(name));
     }
 
     @Override
@@ -86,7 +86,7 @@ final class FileBackend implements StoreBackend {
         return reader.read(sql -> {
             List<LockRecord> records = new ArrayList<>();
             for (LockName name : names) {
-                records.add(new FileStore(sql).read(name));
+                records.add(new FileRecordStore(sql).read(name));
             }
             return records;
         });
@@ -100,7 +100,7 @@ final class FileBackend implements StoreBackend {
                 ? read(name)
                 : writer.write(sql -> {
                     watch.clean(sql);
-                    return new FileStore(sql).post(name, requests, others);
+                    return new FileRecordStore(sql).post(name, requests, others);
                 });
         watch.wakeOwn(name, wake);
         return record;
@@ -124,7 +124,7 @@ final class FileBackend implements StoreBackend {
 
     @Override
     public List<LockName> names(String prefix, String after, int limit) {
-        return reader.read(sql -> new FileStore(sql).names(prefix, after, limit));
+        return reader.read(sql -> new FileRecordStore(sql).names(prefix, after, limit));
     }
 
     @Override

@@ -28,7 +28,7 @@ public final class FileBackendProvider implements BackendProvider {
     @Override
     public Backend open(OpenRequest request) {
         FileAddress location = FileAddress.of(request.uri());
-        LegacyDirectoryCheck.refuse(request.uri(), location);
+        LiteralPathDirectoryCheck.refuse(request.uri(), location);
         return FileBackend.open(location, request.requestTimeout(), request.time());
     }
 

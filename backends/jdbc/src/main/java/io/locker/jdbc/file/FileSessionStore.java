@@ -3,7 +3,7 @@ package io.locker.jdbc.file;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.jdbc.file.FileDatabase.Durability;
-import io.locker.jdbc.file.FileStore.Drawn;
+import io.locker.jdbc.file.FileRecordStore.Drawn;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
@@ -42,14 +42,14 @@ final class FileSessionStore implements StoreSessions {
     private final FileDatabase database;
     private final SqliteTransactionRunner connection;
     private final FileErrors errors;
-    private final FileWakeUps watch;
+    private final FileWakeUpPoller watch;
     private final Path lockFile;
     private final StalledHeartbeatDetector observer;
 
     /** Sessions of this client, and what they keep locked. */
     private final Map<String, LockedByte> own = new ConcurrentHashMap<>();
 
-    FileSessionStore(FileDatabase database, FileWakeUps watch, Path lockFile, TimeSource time) {
+    FileSessionStore(FileDatabase database, FileWakeUpPoller watch, Path lockFile, TimeSource time) {
         this.database = database;
         this.connection = database.connection(Durability.SYSTEM);
         this.errors = database.errors();

@@ -1,6 +1,6 @@
 package io.locker.jdbc.file;
 
-import static io.locker.jdbc.file.FileStore.CLOCK;
+import static io.locker.jdbc.file.FileRecordStore.CLOCK;
 
 import io.locker.spi.LockRecord;
 import io.locker.spi.Swap;
@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A swap that is alone with its lock: nobody is to be woken, and the inbox is empty before and after. One statement
- * then does what {@link FileStore} does in five, and is a transaction by itself.
+ * then does what {@link FileRecordStore} does in five, and is a transaction by itself.
  *
  * <p>It changes nothing if the revision or the inbox is not as it should be. What they are instead, and whether the
- * swap can be applied all the same, {@link FileStore} finds out.
+ * swap can be applied all the same, {@link FileRecordStore} finds out.
  */
 final class SingleStatementSwap {
     private static final String NO_REQUEST = "not exists (select 1 from locker_inbox where name = ?1)";
@@ -23,7 +23,7 @@ final class SingleStatementSwap {
     /** Two rows: the counter, which draws the number, and the document. */
     private static final String WRITE = "insert into locker_lock (name, revision, written_at, document)"
             + " select new.column1, drawn.revision, drawn.at, new.column2"
-            + " from (select " + FileStore.counterRaisedBy("1") + " as revision, " + CLOCK + " as at"
+            + " from (select " + FileRecordStore.counterRaisedBy("1") + " as revision, " + CLOCK + " as at"
             + " from locker_lock where name = '') as drawn, (values ('', ''), (?1, ?3)) as new"
             + " where coalesce((select revision from locker_lock where name = ?1), 0) = ?2 and " + NO_REQUEST
             + " on conflict (name) do update set revision = excluded.revision, written_at = excluded.written_at,"

@@ -23,13 +23,13 @@ final class SwapGroupCommit {
     private static final int LARGEST_GROUP = 64;
 
     private final SqliteTransactionRunner writer;
-    private final FileWakeUps wakeUps;
+    private final FileWakeUpPoller wakeUps;
     private final SingleStatementSwap single;
 
     /** Whoever removes a swap from here is the only one to write it. */
     private final Queue<PendingSwap> waiting = new ConcurrentLinkedQueue<>();
 
-    SwapGroupCommit(SqliteTransactionRunner writer, FileWakeUps wakeUps) {
+    SwapGroupCommit(SqliteTransactionRunner writer, FileWakeUpPoller wakeUps) {
         this.writer = writer;
         this.wakeUps = wakeUps;
         single = new SingleStatementSwap(writer);
@@ -120,7 +120,7 @@ final class SwapGroupCommit {
     private SwapResult apply(SqliteStatementRunner sql, Swap swap) throws SQLException {
         Set<String> wake = wakeUps.others(swap.wake());
         SwapResult quick = wake.isEmpty() ? SingleStatementSwap.tryWithin(sql, swap) : null;
-        return quick != null ? quick : new FileStore(sql).compareAndSet(swap, wake);
+        return quick != null ? quick : new FileRecordStore(sql).compareAndSet(swap, wake);
     }
 
     /** A swap and, after its transaction, what came of it. */

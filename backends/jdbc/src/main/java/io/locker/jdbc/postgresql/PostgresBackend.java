@@ -34,7 +34,7 @@ final class PostgresBackend implements StoreBackend {
     private static final int MAX_DOCUMENT = 64 << 20;
 
     private final PostgresRequestSender calls;
-    private final PostgresStore store;
+    private final PostgresRecordStore store;
     private final PostgresWakeUps watch;
     private final PostgresSessionStore sessions;
     private final Capabilities capabilities;
@@ -42,7 +42,7 @@ final class PostgresBackend implements StoreBackend {
     private PostgresBackend(PostgresRequestSender calls, PostgresOptions options, boolean optionalFunctions) {
         String schema = PostgresSchema.quoted(options.schema());
         this.calls = calls;
-        store = new PostgresStore(calls, schema, optionalFunctions);
+        store = new PostgresRecordStore(calls, schema, optionalFunctions);
         watch = new PostgresWakeUps(calls);
         boolean woken = options.listening() && watch.start();
         sessions = new PostgresSessionStore(calls, schema, watch);

@@ -112,7 +112,7 @@ final class PostgresPool implements PostgresConnectionSource {
             throw new SQLException("The backend is closed.");
         }
         SQLException failure = null;
-        for (PostgresAddress servers : PgpassAddressSplitter.splitByPassword(address)) {
+        for (PostgresAddress servers : PgpassPasswordResolver.splitByPassword(address)) {
             try {
                 return connect(servers, deadline, unlessSet);
             } catch (SQLException e) {

@@ -36,7 +36,7 @@ final class SwapGroupCommitTest {
     private void open(Duration timeout) {
         FileDatabase database = new FileDatabase(FileAddress.of(BackendUri.parse("file:" + directory)), timeout);
         writer = database.connection(FileDatabase.Durability.DISK);
-        swaps = new SwapGroupCommit(writer, new FileWakeUps(writer, () -> {}, Duration.ofSeconds(1)));
+        swaps = new SwapGroupCommit(writer, new FileWakeUpPoller(writer, () -> {}, Duration.ofSeconds(1)));
     }
 
     @BeforeEach
@@ -67,7 +67,7 @@ final class SwapGroupCommitTest {
     }
 
     private List<LockName> stored() {
-        return writer.read(sql -> new FileStore(sql).names("", "", 10));
+        return writer.read(sql -> new FileRecordStore(sql).names("", "", 10));
     }
 
     @Test

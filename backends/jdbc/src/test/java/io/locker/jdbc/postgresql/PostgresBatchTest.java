@@ -34,7 +34,7 @@ final class PostgresBatchTest {
                     PostgresAddress.of(BackendUri.parse(testSchema.address("options=-c%20synchronous_commit%3Doff")))),
             new PostgresErrors("test"),
             LONG);
-    private final PostgresStore store = new PostgresStore(calls, testSchema.schema(), true);
+    private final PostgresRecordStore store = new PostgresRecordStore(calls, testSchema.schema(), true);
 
     @AfterEach
     void close() {

@@ -16,7 +16,7 @@ import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.ManualHeartbeats;
 import io.locker.testkit.WakeRecorder;
 import io.locker.testkit.check.ResourceAccess.Kind;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -171,7 +171,7 @@ final class PostgresFailoverTest {
             try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
                     TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
                 PostgresTestSchema testSchema = PostgresTestSchema.on(primary);
-                FencedRegister resource = new FencedRegister();
+                MemoryFencedResource resource = new MemoryFencedResource();
                 try (Locker left = Locker.open(testSchema.address())) {
                     left.lock("warm").acquire().release();
                     awaitTables(testSchema, standby);
@@ -227,7 +227,7 @@ final class PostgresFailoverTest {
             try (TestServer old = TestServers.own(PostgresLaunchConfig.PLAIN);
                     TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(old))) {
                 PostgresTestSchema testSchema = PostgresTestSchema.on(old);
-                FencedRegister resource = new FencedRegister();
+                MemoryFencedResource resource = new MemoryFencedResource();
                 try (Locker left = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
                         Hold first = left.lock("failover/42").acquire()) {
                     awaitTables(testSchema, standby);

@@ -10,7 +10,7 @@ import io.locker.api.LockException;
 import io.locker.testkit.Await;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess.Kind;
-import io.locker.testkit.resource.FencedRegister;
+import io.locker.testkit.resource.MemoryFencedResource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -44,7 +44,7 @@ final class PostgresLoad implements AutoCloseable {
     private static final int CLIENTS = 4;
 
     private final List<Locker> clients = new ArrayList<>();
-    private final Map<String, FencedRegister> resources = new LinkedHashMap<>();
+    private final Map<String, MemoryFencedResource> resources = new LinkedHashMap<>();
     private final List<Grant> grants = new CopyOnWriteArrayList<>();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -56,7 +56,7 @@ final class PostgresLoad implements AutoCloseable {
 
     /** Opens the clients and begins. */
     PostgresLoad(String address) {
-        NAMES.forEach(name -> resources.put(name, new FencedRegister()));
+        NAMES.forEach(name -> resources.put(name, new MemoryFencedResource()));
         for (int i = 0; i < CLIENTS; i++) {
             Locker client = Locker.open(
                     address,
@@ -74,7 +74,7 @@ final class PostgresLoad implements AutoCloseable {
     }
 
     private void work(Locker client, String worker, String name) {
-        FencedRegister resource = Objects.requireNonNull(resources.get(name));
+        MemoryFencedResource resource = Objects.requireNonNull(resources.get(name));
         while (!ended) {
             try (Hold hold = client.lock(name).acquire(within(Duration.ofSeconds(30)))) {
                 grants.add(new Grant(worker, name, hold.token().value(), System.nanoTime()));
@@ -140,7 +140,7 @@ final class PostgresLoad implements AutoCloseable {
         }
         int writes = 0;
         int refused = 0;
-        for (FencedRegister resource : resources.values()) {
+        for (MemoryFencedResource resource : resources.values()) {
             assertThat(MutualExclusion.atResource(resource.accesses())).isEmpty();
             writes += resource.accesses().size();
             refused += (int) resource.accesses().stream()

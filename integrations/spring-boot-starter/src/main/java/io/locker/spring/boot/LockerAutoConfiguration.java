@@ -23,7 +23,7 @@ import org.springframework.core.env.Environment;
 /** Makes a {@link Locker} bean unless the application has one, and switches {@link Locked} on. */
 @AutoConfiguration
 @EnableConfigurationProperties(LockerProperties.class)
-@Import({MetricsConfiguration.class, ActuatorConfiguration.class})
+@Import({MetricsAndTracingConfiguration.class, ActuatorConfiguration.class})
 public final class LockerAutoConfiguration {
     LockerAutoConfiguration() {}
 

@@ -87,7 +87,7 @@ final class SimStoreConnection {
     private final NetworkLink link;
     private final SeededRandom dice;
     private final int process;
-    private final HeartbeatTracker watch = new HeartbeatTracker();
+    private final SimStalledHeartbeatDetector watch = new SimStalledHeartbeatDetector();
     private final Map<String, UnflushedReleases> unflushed = new TreeMap<>();
     private final BiConsumer<String, LockName> waker;
 

@@ -40,7 +40,7 @@ final class StoreClientProcess implements CallerProcess {
     private final List<ClientSession> leases = new ArrayList<>();
     private final Map<LockName, StoreLockClient> lockClients = new LinkedHashMap<>();
     private final Map<ClaimId, Caller> callers = new LinkedHashMap<>();
-    private final Map<ClaimId, SimWorkSubmitter> submitters = new LinkedHashMap<>();
+    private final Map<ClaimId, SimMergingCaller> submitters = new LinkedHashMap<>();
     /** Until when lock clients look at nothing; only as a planted bug. */
     private final Map<LockName, Long> rests = new LinkedHashMap<>();
 
@@ -104,10 +104,10 @@ final class StoreClientProcess implements CallerProcess {
     }
 
     /** Takes an operation of somebody who submits work. */
-    void submit(LockOperation operation, SimWorkSubmitter submitter) {
+    void submit(LockOperation operation, SimMergingCaller submitter) {
         trace.detail("submitter wants", number, operation);
         submitters.put(operation.id(), submitter);
-        StoreLockClient lockClient = lockClient(SimWorkSubmitter.NAME);
+        StoreLockClient lockClient = lockClient(SimMergingCaller.NAME);
         lockClient.want(operation, host.clock().now());
         tell(lockClient);
         pump();
@@ -115,7 +115,7 @@ final class StoreClientProcess implements CallerProcess {
 
     /** The work that waits behind a hold of this process. */
     List<Claim> waitingWork() {
-        return lockClient(SimWorkSubmitter.NAME).waitingWork();
+        return lockClient(SimMergingCaller.NAME).waitingWork();
     }
 
     @Override
@@ -273,7 +273,7 @@ final class StoreClientProcess implements CallerProcess {
             if (caller != null && caller.hear(update)) {
                 callers.remove(update.id());
             }
-            SimWorkSubmitter submitter = submitters.get(update.id());
+            SimMergingCaller submitter = submitters.get(update.id());
             if (submitter != null && submitter.hear(update)) {
                 submitters.remove(update.id());
             }

@@ -49,7 +49,7 @@ public final class StoreWorld implements SimulatedWorld {
     private final List<StoreClientProcess> processes = new ArrayList<>();
     private final List<Caller> callers = new ArrayList<>();
     private final MergedWorkChecker merged = new MergedWorkChecker();
-    private final List<SimWorkSubmitter> submitters = new ArrayList<>();
+    private final List<SimMergingCaller> submitters = new ArrayList<>();
     private final SeededRandom submitting;
     /** How many in each process submit work. */
     private final int submits;
@@ -152,7 +152,7 @@ public final class StoreWorld implements SimulatedWorld {
             caller.live();
         }
         for (int i = 0; i < submits; i++) {
-            SimWorkSubmitter submitter = new SimWorkSubmitter(this, process, submitting.split());
+            SimMergingCaller submitter = new SimMergingCaller(this, process, submitting.split());
             submitters.add(submitter);
             submitter.live();
         }
@@ -163,7 +163,7 @@ public final class StoreWorld implements SimulatedWorld {
         return merged;
     }
 
-    List<SimWorkSubmitter> submittersOf(StoreClientProcess process) {
+    List<SimMergingCaller> submittersOf(StoreClientProcess process) {
         return submitters.stream().filter(one -> one.client() == process).toList();
     }
 
@@ -205,7 +205,7 @@ public final class StoreWorld implements SimulatedWorld {
         draining = true;
         long end = timeline.now() + patience();
         while (callers.stream().anyMatch(caller -> caller.state() != Caller.State.IDLE)
-                || submitters.stream().anyMatch(SimWorkSubmitter::isBusy)) {
+                || submitters.stream().anyMatch(SimMergingCaller::isBusy)) {
             if (!timeline.step(end)) {
                 throw new Violation(
                         CheckedProperty.LIVENESS,

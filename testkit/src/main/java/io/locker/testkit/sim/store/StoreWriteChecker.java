@@ -8,7 +8,7 @@ import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.InboxRequest;
 import io.locker.statemachine.Invariants;
-import io.locker.statemachine.LockDocument;
+import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
 import io.locker.testkit.sim.world.CheckedProperty;
 import io.locker.testkit.sim.world.Violation;
@@ -80,7 +80,7 @@ final class StoreWriteChecker {
     private static LockState decode(LockName name, LockRecord record) {
         return record.document() == null
                 ? new LockState(name)
-                : LockDocument.decode(name, record.document(), record.revision(), record.writtenAt());
+                : LockDocumentCodec.decode(name, record.document(), record.revision(), record.writtenAt());
     }
 
     /** A write was carried out for a process, and left a record behind. */

@@ -1,0 +1,311 @@
+package io.locker.jdbc.postgresql;
+
+import io.locker.api.LockName;
+import io.locker.jdbc.postgresql.PostgresConnectionSource.Purpose;
+import io.locker.jdbc.postgresql.PostgresRequestSender.Request;
+import io.locker.jdbc.postgresql.SwapBatcher.SwapRequest;
+import io.locker.spi.DocumentCache;
+import io.locker.spi.KnownDocument;
+import io.locker.spi.LockRecord;
+import io.locker.spi.LockRecord.InboxEntry;
+import io.locker.spi.Swap;
+import io.locker.spi.SwapResult;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The records of locks, by the functions of the schema. */
+final class PostgresRecordStore implements SwapBatcher.Sender {
+    private static final String[] NOBODY = {};
+    private static final Pattern INBOX_ID = Pattern.compile("[0-9]{1,18}");
+
+    /** A handle of an inbox that none has. */
+    private static final long NONE = -1;
+
+    /** For how long a swap waits for a batch to begin, and a batch for a row that somebody else has locked. */
+    private static final int BATCH_LOCK_TIMEOUT_MILLIS = 50;
+
+    /** A longer document would hold up the others in its batch. */
+    private static final int LONGEST_BATCHED_DOCUMENT = 16_384;
+
+    /** A shorter document is cheaper to send than to compare. */
+    private static final int SHORTEST_CACHED_DOCUMENT = 600;
+
+    private final PostgresRequestSender calls;
+    private final DocumentCache documents;
+    private final boolean optionalFunctions;
+    private final SwapBatcher batcher;
+    private final UncontendedSwapSender uncontended;
+    private final PostgresStandbyAck seal = new PostgresStandbyAck();
+    private final String read;
+    private final String readAll;
+    private final String post;
+    private final String swap;
+    private final String swapWithoutFlush;
+    private final String swapBatch;
+    private final String readDelta;
+    private final String postDelta;
+    private final String swapDelta;
+    private final String names;
+
+    PostgresRecordStore(PostgresRequestSender calls, String schema, boolean optionalFunctions) {
+        this.calls = calls;
+        this.optionalFunctions = optionalFunctions;
+        documents = new DocumentCache(
+                PostgresRecordStore::sha256, optionalFunctions ? SHORTEST_CACHED_DOCUMENT : Integer.MAX_VALUE);
+        uncontended = new UncontendedSwapSender(calls, schema, optionalFunctions);
+        batcher = new SwapBatcher(this, calls.parallelism(), Duration.ofMillis(BATCH_LOCK_TIMEOUT_MILLIS));
+        String columns = "select revision, written_at, document, inbox_ids, inbox_requests, at, "
+                + PostgresStandbyAck.WARNED + ", " + PostgresStandbyAck.column(schema);
+        read = columns + " from " + schema + ".locker_read(?)";
+        readAll = "select r.* from unnest(?) with ordinality u (name, place), " + schema
+                + ".locker_read(u.name) r order by u.place";
+        post = columns + " from " + schema + ".locker_post(?, ?, ?, ?)";
+        String swapColumns = columns + ", applied, " + PostgresStandbyAck.READ_ONLY;
+        String fromSwap = " from " + schema + ".locker_swap(?, ?, ?, ?, ?, ?, ?)";
+        swap = swapColumns + fromSwap;
+        swapWithoutFlush =
+                swapColumns + ", case when applied then set_config('synchronous_commit', 'off', true) end" + fromSwap;
+        swapBatch = swapColumns + ", place from " + schema + ".locker_swap_batch(?, ?, ?, ?, ?, ?, ?, ?)";
+        String delta = " " + schema + ".locker_delta(document, revision || ' ' || written_at = ?, ?),";
+        readDelta = read.replace(" document,", delta);
+        postDelta = post.replace(" document,", delta);
+        swapDelta =
+                swapColumns.replace(" document,", delta) + " from " + schema + ".locker_splice(?, ?, ?, ?, ?, ?, ?) s, "
+                        + schema + ".locker_swap(?, s.expected, s.next, ?, ?, ?, ?)";
+        names = "select " + schema + ".locker_names(?, ?, ?)";
+    }
+
+    LockRecord read(LockName name) {
+        return read(name, documents.get(name));
+    }
+
+    private LockRecord resolve(LockName name, @Nullable KnownDocument known, LockRecord answer) {
+        return documents.resolve(name, known, answer).orElseGet(() -> read(name, null));
+    }
+
+    private LockRecord read(LockName name, @Nullable KnownDocument known) {
+        long confirmed = seal.known(name);
+        LockRecord answer = calls.ask(
+                Purpose.REQUEST,
+                (sql, lockTimeoutMillis) -> sql.one(
+                        row -> record(row, null),
+                        known == null ? read : readDelta,
+                        referringTo(known, confirmed, lockTimeoutMillis, name.value())));
+        return resolve(name, known, seal.confirmed(name, answer));
+    }
+
+    /** Puts the parameters of {@code locker_delta} in front of the others, if a document is known. */
+    private static Object[] referringTo(@Nullable KnownDocument known, Object... values) {
+        return known == null
+                ? values
+                : Stream.concat(Stream.of(known.version(), known.anchor()), Stream.of(values))
+                        .toArray();
+    }
+
+    private static String sha256(byte[] bytes) {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("This Java has no SHA-256.", e);
+        }
+    }
+
+    List<LockRecord> readAll(List<LockName> locks) {
+        Object all = locks.stream().map(LockName::value).toArray(String[]::new);
+        return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(row -> record(row, null), readAll, all));
+    }
+
+    LockRecord post(LockName name, List<String> requests, Set<String> wake) {
+        if (requests.isEmpty() && wake.isEmpty()) {
+            return read(name);
+        }
+        KnownDocument known = documents.get(name);
+        Request<LockRecord> unheard = posting(name, known, requests, Set.of());
+        LockRecord answer = calls.change(
+                wake.isEmpty() ? unheard : posting(name, known, requests, wake), unheard, calls.deadline());
+        return documents.resolvePosted(name, known, seal.confirmed(name, answer), () -> read(name, null));
+    }
+
+    private Request<LockRecord> posting(
+            LockName name, @Nullable KnownDocument known, List<String> requests, Set<String> wake) {
+        return (sql, lockTimeoutMillis) -> sql.one(
+                row -> record(row, null),
+                known == null ? post : postDelta,
+                referringTo(
+                        known,
+                        seal.known(name),
+                        lockTimeoutMillis,
+                        name.value(),
+                        requests.toArray(NOBODY),
+                        wake.toArray(NOBODY),
+                        lockTimeoutMillis));
+    }
+
+    SwapResult compareAndSet(Swap wanted, boolean flush) {
+        KnownDocument known = documents.get(wanted.name());
+        SwapResult answer = known == null ? swapWhole(wanted, flush) : swapSpliced(wanted, known);
+        seal.confirmed(wanted.name(), answer.record());
+        return new SwapResult(
+                answer.applied(), resolve(wanted.name(), answer.applied() ? null : known, answer.record()));
+    }
+
+    private SwapResult swapSpliced(Swap wanted, KnownDocument known) {
+        KnownDocument.Splice splice = known.spliceFor(wanted);
+        Function<Set<String>, Request<SwapResult>> waking = wake -> (sql, lockTimeoutMillis) -> sql.one(
+                row -> result(row, wanted),
+                swapDelta,
+                known.version(),
+                known.anchor(),
+                seal.known(wanted.name()),
+                lockTimeoutMillis,
+                wanted.name().value(),
+                known.version(),
+                wanted.expected(),
+                splice == null ? wanted.document() : splice.head(),
+                splice == null ? 0 : splice.offset(),
+                splice == null ? 0 : splice.length(),
+                splice == null ? "" : splice.tail(),
+                wanted.name().value(),
+                wanted.taken().ids().stream().map(PostgresRecordStore::number).toArray(Long[]::new),
+                wanted.taken().all(),
+                wake.toArray(NOBODY),
+                lockTimeoutMillis);
+        Request<SwapResult> unheard = waking.apply(Set.of());
+        return calls.change(wanted.wake().isEmpty() ? unheard : waking.apply(wanted.wake()), unheard, calls.deadline());
+    }
+
+    private SwapResult swapWhole(Swap wanted, boolean flush) {
+        SwapRequest request = new SwapRequest(wanted, flush, calls.deadline());
+        String document = wanted.document();
+        boolean batched = optionalFunctions && (document == null || document.length() <= LONGEST_BATCHED_DOCUMENT);
+        return batched ? batcher.swap(request) : sendAlone(request);
+    }
+
+    @Override
+    public SwapResult sendAlone(SwapRequest request) {
+        return uncontended.trySend(request).orElseGet(() -> sendAnySwap(request));
+    }
+
+    private SwapResult sendAnySwap(SwapRequest request) {
+        Set<String> wake = request.swap().wake();
+        Request<SwapResult> unheard = swapping(request, Set.of());
+        return calls.change(wake.isEmpty() ? unheard : swapping(request, wake), unheard, request.deadline());
+    }
+
+    @Override
+    public Map<LockName, SwapResult> sendBatch(List<SwapRequest> requests) {
+        Object[] values = batchParameters(requests);
+        PostgresStatementRunner.Row<Map.Entry<LockName, SwapResult>> answer = row -> {
+            Swap wanted = requests.get(row.getInt(11) - 1).swap();
+            return Map.entry(wanted.name(), result(row, wanted));
+        };
+        Request<List<Map.Entry<LockName, SwapResult>>> batch =
+                (sql, lockTimeoutMillis) -> sql.all(answer, swapBatch, values);
+        Map<LockName, SwapResult> results = new HashMap<>();
+        calls.change(batch, batch, requests.get(0).deadline())
+                .forEach(row -> results.put(row.getKey(), row.getValue()));
+        return results;
+    }
+
+    private static Object[] batchParameters(List<SwapRequest> requests) {
+        int size = requests.size();
+        String[] locks = new String[size];
+        long[] expected = new long[size];
+        @Nullable String[] texts = new String[size];
+        String[] taken = new String[size];
+        boolean[] takeAll = new boolean[size];
+        String[] wake = new String[size];
+        boolean flush = false;
+        for (int i = 0; i < size; i++) {
+            Swap wanted = requests.get(i).swap();
+            locks[i] = wanted.name().value();
+            expected[i] = wanted.expected();
+            texts[i] = wanted.document();
+            taken[i] = PostgresStatementRunner.arrayLiteral(wanted.taken().ids());
+            takeAll[i] = wanted.taken().all();
+            wake[i] = PostgresStatementRunner.arrayLiteral(wanted.wake());
+            flush |= requests.get(i).flush();
+        }
+        int lockTimeoutMillis = BATCH_LOCK_TIMEOUT_MILLIS;
+        long knownToStandbys = 0;
+        return new Object[] {
+            knownToStandbys, lockTimeoutMillis, locks, expected, texts, taken, takeAll, wake, flush, lockTimeoutMillis
+        };
+    }
+
+    private Request<SwapResult> swapping(SwapRequest request, Set<String> wake) {
+        Swap wanted = request.swap();
+        return (sql, lockTimeoutMillis) -> sql.one(
+                row -> result(row, wanted),
+                request.flush() ? swap : swapWithoutFlush,
+                seal.known(wanted.name()),
+                lockTimeoutMillis,
+                wanted.name().value(),
+                wanted.expected(),
+                wanted.document(),
+                wanted.taken().ids().stream().map(PostgresRecordStore::number).toArray(Long[]::new),
+                wanted.taken().all(),
+                wake.toArray(NOBODY),
+                lockTimeoutMillis);
+    }
+
+    /** On a standby a swap that has nothing to change fails by nothing. */
+    private static SwapResult result(ResultSet row, Swap wanted) throws SQLException {
+        if (row.getBoolean(10)) {
+            throw new SQLException("The transaction was read only.", PostgresErrors.STANDBY);
+        }
+        boolean applied = row.getBoolean(9);
+        return new SwapResult(applied, record(row, applied ? wanted.document() : null));
+    }
+
+    List<LockName> names(String prefix, String after, int limit) {
+        List<LockName> names = new ArrayList<>();
+        // Names with one prefix stand together, so the first one without it ends the page.
+        for (String name : calls.ask(
+                Purpose.REQUEST,
+                (sql, lockTimeoutMillis) -> sql.all(row -> row.getString(1), this.names, prefix, after, limit))) {
+            if (!name.startsWith(prefix)) {
+                break;
+            }
+            names.add(new LockName(name));
+        }
+        return names;
+    }
+
+    private static Long number(String id) {
+        return INBOX_ID.matcher(id).matches() ? Long.parseLong(id) : NONE;
+    }
+
+    /** Reads a record; the document of an applied swap is not in the answer. */
+    private static LockRecord record(ResultSet row, @Nullable String written) throws SQLException {
+        @Nullable String document = row.getString(3);
+        return new LockRecord(
+                row.getLong(1), row.getLong(2), written == null ? document : written, inbox(row), row.getLong(6));
+    }
+
+    private static List<InboxEntry> inbox(ResultSet row) throws SQLException {
+        Long[] ids = PostgresStatementRunner.numbers(row, 4);
+        if (ids.length == 0) {
+            return List.of();
+        }
+        String[] requests = PostgresStatementRunner.texts(row, 5);
+        List<InboxEntry> inbox = new ArrayList<>();
+        for (int i = 0; i < ids.length; i++) {
+            inbox.add(new InboxEntry(ids[i].toString(), requests[i]));
+        }
+        return inbox;
+    }
+}

@@ -1,0 +1,71 @@
+package io.locker.jdbc.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.api.LockName;
+import io.locker.spi.BackendUri;
+import io.locker.spi.StoreBackend;
+import io.locker.spi.StoreSessions.NewSession;
+import io.locker.spi.TimeSource;
+import io.locker.testkit.Await;
+import io.locker.testkit.WakeRecorder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How long a client rests between two looks for wake-ups. */
+final class FileWakeUpPollerTest {
+    @TempDir
+    private Path directory;
+
+    private StoreBackend other;
+    private FileWakeUpPoller wakeUps;
+
+    @BeforeEach
+    void open() {
+        other = FileStoreSubject.open(directory, Await.SOON, TimeSource.system());
+        other.sessions().open(new NewSession("other", Duration.ofHours(1), "other"), new WakeRecorder());
+        FileDatabase database = new FileDatabase(FileAddress.of(BackendUri.parse("file:" + directory)), Await.SOON);
+        wakeUps = new FileWakeUpPoller(
+                database.connection(FileDatabase.Durability.SYSTEM), () -> {}, Duration.ofHours(1));
+    }
+
+    @AfterEach
+    void close() {
+        wakeUps.close();
+        other.close();
+    }
+
+    private long restMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(wakeUps.look());
+    }
+
+    private void anotherClientChangesALock() {
+        other.post(new LockName("orders"), List.of("request"), Set.of());
+    }
+
+    @Test
+    void anIdleClientRestsWhateverOthersDo() {
+        anotherClientChangesALock();
+
+        assertThat(restMillis()).isEqualTo(100);
+    }
+
+    @Test
+    void anActiveClientHurriesForLocksAndNotForHeartbeats() {
+        wakeUps.markActive();
+        Await.until("the client has calmed down", () -> restMillis() == 12);
+
+        assertThat(other.sessions().beat("other")).isTrue();
+        assertThat(restMillis()).isEqualTo(12);
+
+        anotherClientChangesALock();
+        assertThat(restMillis()).isEqualTo(1);
+    }
+}

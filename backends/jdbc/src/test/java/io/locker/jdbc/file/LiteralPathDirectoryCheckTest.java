@@ -1,0 +1,43 @@
+package io.locker.jdbc.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.locker.Locker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Locks in a directory that has an address for its name are not forgotten in silence. */
+final class LiteralPathDirectoryCheckTest {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(strings = {" ", "\r", " \r", "\u00a0"})
+    void whoWouldBeginAnewBesideThemIsTold(String end) throws IOException {
+        Path literal = Files.createDirectory(directory.resolve("locks" + end));
+        Files.createFile(literal.resolve("locker.db"));
+
+        assertThatThrownBy(() -> Locker.open("file:" + directory + "/locks" + end))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageStartingWith("Locks lie in a directory whose name is this address to the letter")
+                .hasMessageContaining("leadsTo=" + directory.resolve("locks"));
+        assertThat(directory.resolve("locks")).doesNotExist();
+    }
+
+    @Test
+    void theyAreFoundByTheNameThatIsTold() throws IOException {
+        Path literal = directory.resolve("locks ");
+        Locker.open("file:" + directory + "/locks%20").close();
+        assertThat(literal.resolve("locker.db")).exists();
+
+        Files.move(literal, directory.resolve("locks"));
+
+        Locker.open("file:" + directory + "/locks ").close();
+    }
+}

@@ -1,0 +1,209 @@
+package io.locker.redis;
+
+import io.lettuce.core.codec.Base16;
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
+import io.locker.api.LockName;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.redis.RedisPrimaryConnection.Repeatability;
+import io.locker.redis.RedisPrimaryFinder.FoundPrimary;
+import io.locker.spi.DocumentCache;
+import io.locker.spi.KnownDocument;
+import io.locker.spi.LockRecord;
+import io.locker.spi.LockRecord.InboxEntry;
+import io.locker.spi.Swap;
+import io.locker.spi.SwapResult;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The records of locks, each request one script. */
+final class RedisRecordStore {
+    private static final byte[] YES = RedisKeys.bytes("1");
+    private static final byte[] NO = RedisKeys.bytes("0");
+    private static final byte[] NONE = new byte[0];
+
+    /** A shorter document is cheaper to send than to compare. */
+    private static final int SHORTEST_CACHED_DOCUMENT = 600;
+
+    private final DocumentCache documents = new DocumentCache(Base16::digest, SHORTEST_CACHED_DOCUMENT);
+    private final RedisPrimaryConnection link;
+    private final RedisKeys keys;
+    private final boolean confirmed;
+
+    RedisRecordStore(RedisPrimaryConnection link, RedisKeys keys, boolean confirmed) {
+        this.link = link;
+        this.keys = keys;
+        this.confirmed = confirmed;
+    }
+
+    LockRecord read(LockName name) {
+        return read(name, documents.get(name));
+    }
+
+    private LockRecord resolve(LockName name, @Nullable KnownDocument known, LockRecord answer) {
+        return documents.resolve(name, known, answer).orElseGet(() -> read(name, null));
+    }
+
+    private LockRecord read(LockName name, @Nullable KnownDocument known) {
+        LockRecord answer = link.run(Repeatability.REPEATABLE, (found, deadline) -> {
+            RedisReply said =
+                    RedisLuaScript.READ.run(found.wire(), keys.of(name), ending(beginning(name), known), deadline);
+            LockRecord record = record(said.at(0).number(), said.at(1));
+            if (!record.isEmpty()) {
+                confirm(found, deadline, false);
+            }
+            return record;
+        });
+        return resolve(name, known, answer);
+    }
+
+    List<LockRecord> readAll(List<LockName> names) {
+        List<byte[]> all = new ArrayList<>(keys.ofNoLock());
+        names.forEach(name -> all.add(keys.of(name).get(0)));
+        RedisReply said = link.run(
+                Repeatability.REPEATABLE,
+                (found, deadline) -> RedisLuaScript.READ_ALL.run(found.wire(), all, List.of(NONE, NO), deadline));
+        return IntStream.range(0, names.size())
+                .mapToObj(at -> record(said.at(0).number(), said.at(1).at(at)))
+                .toList();
+    }
+
+    LockRecord post(LockName name, List<String> requests, Set<String> wake) {
+        KnownDocument known = documents.get(name);
+        LockRecord answer =
+                link.run(requests.isEmpty() ? Repeatability.REPEATABLE : Repeatability.ONCE, (found, deadline) -> {
+                    List<byte[]> arguments = beginning(name);
+                    publishing(found, arguments);
+                    arguments.add(RedisKeys.bytes(Integer.toString(requests.size())));
+                    requests.forEach(request -> arguments.add(RedisKeys.bytes(request)));
+                    wake.forEach(session -> arguments.add(RedisKeys.bytes(session)));
+                    RedisReply said =
+                            RedisLuaScript.POST.run(found.wire(), keys.of(name), ending(arguments, known), deadline);
+                    confirm(found, deadline, !requests.isEmpty());
+                    return record(said.at(0).number(), said.at(1));
+                });
+        return documents.resolvePosted(name, known, answer, () -> read(name, null));
+    }
+
+    SwapResult compareAndSet(Swap swap) {
+        KnownDocument known = documents.get(swap.name());
+        KnownDocument.Splice splice = known == null ? null : known.spliceFor(swap);
+        SwapResult answer = link.run(Repeatability.ONCE, (found, deadline) -> {
+            List<byte[]> arguments = beginning(swap.name());
+            publishing(found, arguments);
+            String document = swap.document();
+            arguments.add(RedisKeys.bytes(Long.toString(swap.expected())));
+            arguments.add(document == null ? NO : YES);
+            arguments.add(document == null ? NONE : RedisKeys.bytes(splice == null ? document : splice.head()));
+            arguments.add(swap.taken().all() ? YES : NO);
+            arguments.add(RedisKeys.bytes(Integer.toString(swap.taken().ids().size())));
+            swap.taken().ids().forEach(id -> arguments.add(RedisKeys.bytes(id)));
+            swap.wake().forEach(session -> arguments.add(RedisKeys.bytes(session)));
+            arguments.add(splice == null ? NO : RedisKeys.bytes(Integer.toString(splice.offset())));
+            arguments.add(splice == null ? NO : RedisKeys.bytes(Integer.toString(splice.length())));
+            arguments.add(splice == null ? NONE : RedisKeys.bytes(splice.tail()));
+            RedisReply said =
+                    RedisLuaScript.SWAP.run(found.wire(), keys.of(swap.name()), ending(arguments, known), deadline);
+            boolean applied = said.at(0).isNumber(1);
+            confirm(found, deadline, applied);
+            LockRecord told = record(said.at(1).number(), said.at(3));
+            return new SwapResult(applied, applied ? written(told, said.at(2).text(), document) : told);
+        });
+        return new SwapResult(answer.applied(), resolve(swap.name(), answer.applied() ? null : known, answer.record()));
+    }
+
+    /** The record that a swap has left: its document, and what was not taken of the inbox. */
+    private static LockRecord written(LockRecord told, String revision, @Nullable String document) {
+        return document == null
+                ? new LockRecord(0, 0, null, told.inbox(), told.now())
+                : new LockRecord(Long.parseLong(revision), told.now(), document, told.inbox(), told.now());
+    }
+
+    /** The record in the fields of a hash. */
+    private static LockRecord record(long now, RedisReply hash) {
+        long revision = 0;
+        long writtenAt = 0;
+        String document = null;
+        List<InboxEntry> inbox = new ArrayList<>();
+        for (int at = 0; at < hash.list().size(); at += 2) {
+            String field = hash.at(at).text();
+            String value = hash.at(at + 1).text();
+            switch (field) {
+                case "r" -> revision = Long.parseLong(value);
+                case "w" -> writtenAt = Long.parseLong(value);
+                case "d" -> document = value;
+                default -> inbox.add(new InboxEntry(field, value));
+            }
+        }
+        inbox.sort(Comparator.comparingLong(entry -> Long.parseLong(entry.id())));
+        return new LockRecord(revision, writtenAt, document, inbox, now);
+    }
+
+    List<LockName> names(String prefix, String after, int limit) {
+        byte[] from = RedisKeys.bytes(prefix);
+        byte[] over = RedisKeys.bytes(after);
+        boolean goesOn = Arrays.compareUnsigned(over, from) >= 0;
+        RedisRequest request = new RedisRequest("ZRANGEBYLEX")
+                .add(keys.names())
+                .add(goesOn ? bound('(', over) : bound('[', from))
+                // No text in UTF-8 has this byte, and it is greater than all that it has.
+                .add(bound('(', prefix.isEmpty() ? new byte[] {-1} : with(from, (byte) -1)))
+                .add("LIMIT")
+                .add(0)
+                .add(limit);
+        RedisReply said = link.ask(request);
+        List<LockName> names = new ArrayList<>();
+        for (int at = 0; at < said.list().size(); at++) {
+            names.add(new LockName(said.at(at).text()));
+        }
+        return names;
+    }
+
+    private static byte[] bound(char kind, byte[] text) {
+        byte[] bound = new byte[text.length + 1];
+        bound[0] = (byte) kind;
+        System.arraycopy(text, 0, bound, 1, text.length);
+        return bound;
+    }
+
+    private static byte[] with(byte[] text, byte last) {
+        byte[] longer = Arrays.copyOf(text, text.length + 1);
+        longer[text.length] = last;
+        return longer;
+    }
+
+    /** What the arguments of each script begin with. */
+    private List<byte[]> beginning(LockName name) {
+        return new ArrayList<>(List.of(RedisKeys.bytes(name.value()), confirmed ? YES : NO));
+    }
+
+    /** Adds what the arguments of each script about one lock end with. */
+    private static List<byte[]> ending(List<byte[]> arguments, @Nullable KnownDocument known) {
+        arguments.add(known == null ? NONE : RedisKeys.bytes(known.version()));
+        arguments.add(known == null ? NONE : RedisKeys.bytes(known.anchor()));
+        return arguments;
+    }
+
+    private void publishing(FoundPrimary found, List<byte[]> arguments) {
+        arguments.add(RedisKeys.bytes(found.server().hasShardedChannels() ? "SPUBLISH" : "PUBLISH"));
+        arguments.add(RedisKeys.bytes(keys.channels()));
+    }
+
+    /** Nobody may rely on what too few replicas have: a failover could take it back. */
+    private void confirm(FoundPrimary found, long deadline, boolean changed) throws BrokenConnectionException {
+        if (confirmed && !found.seal().confirm(deadline)) {
+            throw tooFew(changed, found);
+        }
+    }
+
+    private static LockException tooFew(boolean changed, FoundPrimary found) {
+        String message = "Too few replicas of Redis confirmed in time (the parameter wait of the address). address="
+                + found.server().node();
+        return changed ? new OutcomeUnknownException(message, null) : new BackendUnavailableException(message, null);
+    }
+}

@@ -1,0 +1,178 @@
+package io.locker.zookeeper;
+
+import static io.locker.zookeeper.ZnodeLayout.ANY_VERSION;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockName;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.spi.LockRecord;
+import io.locker.spi.LockRecord.InboxEntry;
+import io.locker.spi.Swap;
+import io.locker.spi.SwapResult;
+import io.locker.zookeeper.ZooKeeperTxnBatcher.Commit;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
+
+/** Reads, posts to and swaps the records of locks. Each is a {@link LockZnode}. */
+final class ZooKeeperRecordStore {
+    private final ZooKeeperTxnBatcher transactions;
+    private final ZnodeLayout layout;
+    private final LockZnodeReader reader;
+    private final ZooKeeperWakeUps wakeUps;
+
+    ZooKeeperRecordStore(
+            ZooKeeperTxnBatcher transactions, ZnodeLayout layout, LockZnodeReader reader, ZooKeeperWakeUps wakeUps) {
+        this.transactions = transactions;
+        this.layout = layout;
+        this.reader = reader;
+        this.wakeUps = wakeUps;
+    }
+
+    LockZnode read(LockName name, long deadline) {
+        String path = layout.lock(name);
+        return reader.readAfter(
+                transactions.barrierAndRead(LockZnodeReader.reads(path), deadline), path, List.of(), deadline);
+    }
+
+    LockRecord post(LockName name, List<String> requests, Set<String> wake, long deadline) {
+        String path = layout.lock(name);
+        String prefix = path + "/" + LockZnode.newRequestPrefix();
+        // Only a wrong guess of whether the znode exists can fail a post.
+        for (boolean exists = reader.lastSeen(path).exists(); ; exists = !exists) {
+            List<Op> ops = new ArrayList<>();
+            if (!exists && !requests.isEmpty()) {
+                ops.addAll(creation(path, LockZnode.newMarker(), null));
+            }
+            int firstRequest = ops.size();
+            requests.forEach(request -> ops.add(layout.create(prefix, request, CreateMode.PERSISTENT_SEQUENTIAL)));
+            ops.addAll(wakeUps.operations(name, wake));
+            Optional<Commit> commit = transactions.commitAndRead(ops, LockZnodeReader.reads(path), deadline);
+            if (commit.isPresent()) {
+                List<InboxEntry> posted =
+                        posted(requests, commit.get().results().subList(firstRequest, ops.size()));
+                return afterWrite(() ->
+                        reader.readAfter(commit.get(), path, posted, deadline).record());
+            }
+        }
+    }
+
+    /** Pairs requests with the names that ZooKeeper gave their znodes. */
+    private static List<InboxEntry> posted(List<String> requests, List<OpResult> creations) {
+        List<InboxEntry> posted = new ArrayList<>();
+        for (int i = 0; i < requests.size(); i++) {
+            String path = ((OpResult.CreateResult) creations.get(i)).getPath();
+            posted.add(new InboxEntry(path.substring(path.lastIndexOf('/') + 1), requests.get(i)));
+        }
+        return posted;
+    }
+
+    SwapResult compareAndSet(Swap swap, long deadline) {
+        LockZnode znode = reader.lastSeen(layout.lock(swap.name()));
+        if (!znode.allows(swap)) {
+            znode = read(swap.name(), deadline);
+        }
+        while (znode.allows(swap)) {
+            boolean removes = swap.document() == null && znode.inboxAfter(swap).isEmpty();
+            Optional<LockRecord> written =
+                    !znode.exists() || removes || swap.taken().all()
+                            ? replace(znode, swap, deadline)
+                            : update(znode, swap, deadline);
+            if (written.isPresent()) {
+                return new SwapResult(true, written.get());
+            }
+            znode = read(swap.name(), deadline);
+        }
+        return new SwapResult(false, znode.record());
+    }
+
+    /**
+     * Deletes the znode if it exists, and creates one if there is a document. ZooKeeper deletes no znode with children,
+     * so this fails if the inbox has a request that the swap does not take.
+     */
+    private Optional<LockRecord> replace(LockZnode old, Swap swap, long deadline) {
+        String path = layout.lock(swap.name());
+        List<Op> ops = takeAndWake(path, swap);
+        if (old.exists()) {
+            ops.add(Op.delete(path + "/" + old.marker(), ANY_VERSION));
+            ops.add(Op.delete(path, old.version()));
+        }
+        if (swap.document() == null) {
+            if (!old.exists()) {
+                // No operation checks that a znode is absent.
+                ops.addAll(List.of(layout.createEmpty(path), Op.delete(path, ANY_VERSION)));
+            }
+            return transactions
+                    .commit(ops, deadline)
+                    .map(commit -> reader.remember(path, LockZnode.absent(commit.millis()))
+                            .record());
+        }
+        String marker = LockZnode.newMarker();
+        ops.addAll(creation(path, marker, swap.document()));
+        return transactions
+                .commit(ops, deadline)
+                .map(commit -> afterWrite(() -> created(path, LockZnode.data(marker, swap.document()), commit)));
+    }
+
+    private LockRecord created(String path, String data, Commit commit) {
+        Stat stat = new Stat();
+        stat.setMzxid(commit.zxid());
+        stat.setMtime(commit.millis());
+        return reader.remember(path, LockZnode.parse(path, data, stat, List.of(), commit.millis()))
+                .record();
+    }
+
+    /** Sets the data of the znode, whatever has been posted meanwhile. */
+    private Optional<LockRecord> update(LockZnode old, Swap swap, long deadline) {
+        String path = layout.lock(swap.name());
+        String data = LockZnode.data(old.marker(), swap.document());
+        List<Op> ops = takeAndWake(path, swap);
+        ops.add(Op.check(path + "/" + old.marker(), ANY_VERSION));
+        ops.add(Op.setData(path, data.getBytes(UTF_8), old.version()));
+        return transactions
+                .commit(ops, deadline)
+                .map(commit -> afterWrite(() -> {
+                    Stat stat = commit.stat(ops.size() - 1);
+                    Set<InboxEntry> inbox = new LinkedHashSet<>(old.inboxAfter(swap));
+                    if (stat.getNumChildren() != inbox.size() + 1) {
+                        // A request that is gone again by now was seen by the later swap that took it.
+                        inbox.addAll(reader.readAfter(commit, path, List.of(), deadline)
+                                .record()
+                                .inbox());
+                    }
+                    return reader.remember(path, LockZnode.parse(path, data, stat, List.copyOf(inbox), commit.millis()))
+                            .record();
+                }));
+    }
+
+    private List<Op> takeAndWake(String path, Swap swap) {
+        List<Op> ops = new ArrayList<>(wakeUps.operations(swap.name(), swap.wake()));
+        swap.taken().ids().forEach(id -> ops.add(Op.delete(path + "/" + id, ANY_VERSION)));
+        return ops;
+    }
+
+    private List<Op> creation(String path, String marker, @Nullable String document) {
+        return List.of(
+                layout.create(path, LockZnode.data(marker, document), CreateMode.PERSISTENT),
+                layout.createEmpty(path + "/" + marker));
+    }
+
+    /** Once a write is made, no failure may claim that nothing was changed. */
+    private static LockRecord afterWrite(Supplier<LockRecord> reading) {
+        try {
+            return reading.get();
+        } catch (BackendUnavailableException e) {
+            throw new OutcomeUnknownException(
+                    "ZooKeeper made a write, but its result could not be read. detail=" + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,161 @@
+package io.locker.cli.support;
+
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.BackendUnavailableException;
+import io.locker.jdbc.file.FileBackendProvider;
+import io.locker.spi.BackendUri;
+import io.locker.spi.TimeSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Where the locks live, and as whom this process goes there. */
+public final class CliLockerFactory {
+    private static final String DEFAULT_ADDRESS = "file:";
+    /** How long one request may take. */
+    public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final int LONGEST_HOST = 150;
+
+    private CliLockerFactory() {}
+
+    /**
+     * Opens a client.
+     *
+     * @param at the address the user gave; null for that of {@code LOCKER_AT}, or the file in the user's state
+     *     directory
+     * @param lease how long what it holds outlives this process
+     * @return a client, to be closed
+     * @throws CommandException if the address makes no sense
+     */
+    public static Locker open(@Nullable String at, Duration lease) {
+        String address = address(at);
+        BackendUri uri = read(address);
+        if (uri.scheme().equals("memory")) {
+            throw new CommandException(
+                    ExitCode.CONFIGURATION,
+                    "Locks in memory exist in this process alone, so a command cannot share them; use file: instead."
+                            + " address=" + uri);
+        }
+        if (uri.scheme().matches("(redis|valkey|locker).*")) {
+            Chatter.stop();
+        }
+        LockerOptions options =
+                new LockerOptions(lease, REQUEST_TIMEOUT, holder(), TimeSource.system()).withKeptLocks(false);
+        try {
+            return Locker.open(address, options);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()));
+        } catch (BackendUnavailableException e) {
+            throw lacksTlsFile(uri) ? new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage())) : e;
+        }
+    }
+
+    private static boolean lacksTlsFile(BackendUri uri) {
+        return Stream.of("ca", "cert", "key", "keyStore")
+                .flatMap(parameter -> uri.file(parameter).stream())
+                .anyMatch(file -> !Files.isReadable(file));
+    }
+
+    private static BackendUri read(String address) {
+        try {
+            return BackendUri.parse(address);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+     * Says of which kind an address is.
+     *
+     * @param address an address
+     * @return its scheme, in lower case
+     * @throws CommandException if the address makes no sense
+     */
+    public static String scheme(String address) {
+        return read(address).scheme();
+    }
+
+    /**
+     * Returns where the locks live as it may be shown to people.
+     *
+     * @param at as for {@link #address}
+     * @return the address without secrets; of a directory the absolute path
+     */
+    public static String displayAddress(@Nullable String at) {
+        BackendUri uri = read(address(at));
+        return uri.scheme().equals("file") ? "file:" + FileBackendProvider.directory(uri) : uri.toString();
+    }
+
+    /**
+     * Returns where the locks live.
+     *
+     * @param at the address the user gave; null for that of {@code LOCKER_AT}, or the usual one
+     * @return the address, which need not make sense
+     * @throws CommandException if the variable is set to nothing, as by another variable that is not set
+     */
+    public static String address(@Nullable String at) {
+        if (at != null) {
+            return at;
+        }
+        String set = System.getenv("LOCKER_AT");
+        if (set != null && set.isBlank()) {
+            throw new CommandException(
+                    ExitCode.CONFIGURATION,
+                    "LOCKER_AT is set and empty; name the backend, or unset it for the usual one.");
+        }
+        return set == null ? DEFAULT_ADDRESS : set;
+    }
+
+    /**
+     * Returns who this process is, as shown to others.
+     *
+     * @return the host's name and the process id, such as {@code web-2:811}
+     */
+    public static String holder() {
+        return host() + ":" + processId();
+    }
+
+    /** The kernel is asked where it can be: what Java has for it takes long to load. */
+    private static String processId() {
+        try {
+            return Files.readSymbolicLink(Path.of("/proc/self")).toString();
+        } catch (IOException | UnsupportedOperationException e) {
+            return Long.toString(ProcessHandle.current().pid());
+        }
+    }
+
+    /** The kernel and the environment are asked, not the network: looking up an address takes long and can hang. */
+    private static String host() {
+        String host = "";
+        Path kernel = Path.of("/proc/sys/kernel/hostname");
+        try {
+            host = Files.isReadable(kernel) ? Files.readString(kernel).strip() : "";
+        } catch (IOException e) {
+            // The environment may know.
+        }
+        if (host.isEmpty()) {
+            String set = System.getenv("HOSTNAME");
+            host = set == null || set.isBlank() ? "localhost" : set.strip();
+        }
+        return host.length() > LONGEST_HOST ? host.substring(0, LONGEST_HOST) : host;
+    }
+
+    /** What the clients of Redis and of the server log. The command tells of what goes wrong by itself, once. */
+    private static final class Chatter {
+        /** Kept, because a logger that nobody has is forgotten with its level. */
+        private static final List<Logger> LOGGERS =
+                List.of(Logger.getLogger("io.lettuce"), Logger.getLogger("io.netty"), Logger.getLogger("io.grpc"));
+
+        static void stop() {
+            LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.locker.client;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
+import io.locker.api.LockName;
+import io.locker.hold.ClientHold;
+import io.locker.hold.LeakDetectingHold;
+import io.locker.protocol.KeptGrant;
+import io.locker.spi.Capability;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Decides for each blocking acquire of a client whether it uses a {@link KeptLock} or asks the backend. */
+final class KeptLockSelector {
+
+    /** A crashed keeper blocks an unused lock for one lease, so this bounds that delay. */
+    static final Duration LONGEST_LEASE = Duration.ofSeconds(30);
+
+    /** How many locks a client watches at one time. It does not keep further ones. */
+    static final int MOST = 1_024;
+
+    private final LockClient client;
+    private final boolean enabled;
+    private final Map<LockName, KeptLockHeuristic> usages = new ConcurrentHashMap<>();
+    private volatile long sweptAt;
+
+    /** How a caller waits for an attempt that has started; null if the lock is busy. */
+    @FunctionalInterface
+    interface Awaiter<X extends Exception> {
+        @Nullable
+        ClientHold await(AcquireAttempt attempt) throws X;
+    }
+
+    KeptLockSelector(LockClient client, boolean wanted) {
+        this.client = client;
+        // Others recall a lock by queuing, and the keeper must hear of that at once.
+        enabled = wanted
+                && client.capabilities().has(Capability.FIFO)
+                && client.capabilities().has(Capability.PUSH);
+        sweptAt = client.time().nanos();
+    }
+
+    /** Acquires; null if the lock is busy. */
+    <X extends Exception> @Nullable Hold acquire(AcquireParameters target, Awaiter<X> awaiter) throws X {
+        long askedAt = client.time().nanos();
+        KeptLockHeuristic usage = mayKeep(target) ? usage(target.name(), askedAt) : null;
+        if (usage == null) {
+            return owned(awaiter.await(new AcquireAttempt(client, target).start()));
+        }
+        KeptLock kept = usage.current();
+        if (kept == null) {
+            kept = usage.keepIfWorthIt(askedAt, () -> new KeptLock(client, target).start());
+        }
+        if (kept != null && kept.enter(target, askedAt)) {
+            if (kept.needsFirstGrant()) {
+                return kept.acquireFirstGrant(target, awaiter);
+            }
+            Hold hold = kept.take(target, askedAt);
+            if (hold != null) {
+                return hold;
+            }
+        }
+        AcquireParameters rest =
+                kept == null ? target : target.after(client.time().nanos() - askedAt);
+        return acquireOrdinary(rest, awaiter, usage, askedAt);
+    }
+
+    private <X extends Exception> @Nullable Hold acquireOrdinary(
+            AcquireParameters target, Awaiter<X> awaiter, KeptLockHeuristic usage, long askedAt) throws X {
+        boolean wasFree = false;
+        usage.ordinaryAcquireBegan();
+        try {
+            ClientHold hold = awaiter.await(new AcquireAttempt(client, target).start());
+            wasFree = hold != null
+                    && !hold.handle().queuedAtBackend()
+                    && hold.attached().isEmpty();
+            return owned(hold);
+        } finally {
+            long now = client.time().nanos();
+            usage.ordinaryAcquireEnded(target.options(), wasFree && now - askedAt < KeptLock.MAX_LOCAL_WAIT, now);
+        }
+    }
+
+    private static @Nullable Hold owned(@Nullable ClientHold hold) {
+        return hold == null ? null : LeakDetectingHold.of(hold);
+    }
+
+    /** Holds with times of their own need timers, and actors must be seen by the search for deadlocks. */
+    private boolean mayKeep(AcquireParameters target) {
+        AcquireOptions options = target.options();
+        return enabled
+                && target.demand().isExclusive()
+                && options.renewal()
+                && options.maxHold().isEmpty()
+                && options.holdAtLeast().isZero()
+                && options.actor().isEmpty()
+                && options.lease().orElse(client.lease()).compareTo(LONGEST_LEASE) <= 0;
+    }
+
+    private @Nullable KeptLockHeuristic usage(LockName name, long now) {
+        KeptLockHeuristic usage = usages.get(name);
+        if (usage != null) {
+            return usage;
+        }
+        if (usages.size() >= MOST && now - sweptAt >= KeptGrant.IDLE) {
+            sweptAt = now;
+            usages.values().removeIf(other -> other.isStale(now));
+        }
+        return usages.size() < MOST ? usages.computeIfAbsent(name, absent -> new KeptLockHeuristic(now)) : null;
+    }
+
+    /** Somebody queues behind a grant of this client. Does not block. */
+    void contended(LockName name, boolean grantIsKept) {
+        KeptLockHeuristic usage = usages.get(name);
+        if (usage != null) {
+            usage.contended(grantIsKept, client.time().nanos());
+        }
+    }
+
+    /** Whether a hold of this client uses a kept grant, so that recalling it is of no use. */
+    boolean isInUse(LockName name) {
+        KeptLockHeuristic usage = usages.get(name);
+        KeptLock latest = usage == null ? null : usage.latest();
+        return latest != null && latest.isInUse();
+    }
+}

@@ -1,0 +1,237 @@
+package io.locker.driver;
+
+import io.locker.api.LockName;
+import io.locker.api.Loss;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LockOperation;
+import io.locker.spi.TimeSource;
+import io.locker.statemachine.ClaimId;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hears the updates about one claim, under the guard of its lock client: remembers them and completes futures that
+ * nobody outside of the client has stages on.
+ */
+public final class ClaimHandle {
+    private final ClaimId id;
+    private final LockName name;
+    private final ClaimDriver driver;
+    private final SessionDriver session;
+    private final BiConsumer<ClaimHandle, ClaimUpdate> listener;
+    private final CompletableFuture<ClaimUpdate> end = new CompletableFuture<>();
+    private volatile boolean answered;
+    private volatile boolean granted;
+    private volatile boolean releasing;
+    private volatile String actor = "";
+    private volatile ClaimUpdate.@Nullable Queued queuePosition;
+    private volatile @Nullable HoldListener hold;
+    private volatile @Nullable Runnable endKeeping;
+    private volatile @Nullable CompletableFuture<ClaimUpdate> conversion;
+    private volatile @Nullable CompletableFuture<ClaimUpdate> attachment;
+    private volatile @Nullable CompletableFuture<Optional<Loss.Reason>> holdEnd;
+
+    ClaimHandle(
+            ClaimId id,
+            LockName name,
+            ClaimDriver claimDriver,
+            SessionDriver session,
+            BiConsumer<ClaimHandle, ClaimUpdate> turn) {
+        this.id = id;
+        this.name = name;
+        this.driver = claimDriver;
+        this.session = session;
+        this.listener = turn;
+    }
+
+    public ClaimId id() {
+        return id;
+    }
+
+    LockName name() {
+        return name;
+    }
+
+    public ClaimDriver driver() {
+        return driver;
+    }
+
+    public SessionDriver session() {
+        return session;
+    }
+
+    /** Who holds by this claim, if circles of waiting are looked for here; else empty. */
+    public String actor() {
+        return actor;
+    }
+
+    public void actsFor(String who) {
+        actor = who;
+    }
+
+    /** Whether the claim has got its first answer: granted or not. */
+    public boolean isAnswered() {
+        return answered;
+    }
+
+    /** Whether that answer is a grant. The listener may still be making the hold. */
+    public boolean isGranted() {
+        return granted;
+    }
+
+    /** Completes when the store has taken the release, or the claim is gone in another way. */
+    public CompletableFuture<ClaimUpdate> end() {
+        return end;
+    }
+
+    public ClaimUpdate.@Nullable Queued queuePosition() {
+        return queuePosition;
+    }
+
+    /** Whether the claim waited in the backend's queue, and not only behind a thread of this process. */
+    public boolean queuedAtBackend() {
+        ClaimUpdate.Queued queued = queuePosition;
+        return queued != null && queued.number() != 0;
+    }
+
+    /** The grant is kept between holds, until this is run. */
+    public void keptUntil(Runnable ending) {
+        endKeeping = ending;
+    }
+
+    /** If the grant is kept, that ends now. */
+    public void stopKeeping() {
+        Runnable ending = endKeeping;
+        if (ending != null) {
+            ending.run();
+        }
+    }
+
+    public void holds(HoldListener present) {
+        hold = present;
+    }
+
+    /** Remembers how the hold ends, for observers; to be called before there is a hold. */
+    public void recordHoldEnd() {
+        holdEnd = new CompletableFuture<>();
+    }
+
+    /** A hold was lost for a reason, or released. One that has changed its mode lives on in its successor. */
+    public void holdEnded(HoldListener ended, Loss.@Nullable Reason reason) {
+        CompletableFuture<Optional<Loss.Reason>> recorded = holdEnd;
+        if (recorded != null && (reason != null || ended.equals(hold))) {
+            recorded.complete(Optional.ofNullable(reason));
+        }
+    }
+
+    public void whenHoldEnds(Consumer<Optional<Loss.Reason>> act) {
+        CompletableFuture<?> unused = Objects.requireNonNull(holdEnd).thenAccept(act);
+    }
+
+    /** Queues the release of the grant; whoever drives next sends it. */
+    public void release(long lingerMicros) {
+        driver.want(new LockOperation.Release(id, lingerMicros));
+        releasing = true;
+    }
+
+    boolean isReleasing() {
+        return releasing;
+    }
+
+    /** Sends what is queued, and waits for the end of the claim until a moment of the clock. */
+    public void awaitEnd(long giveUpAt, TimeSource time) {
+        driver.drive(() -> end.isDone() || time.nanos() - giveUpAt >= 0);
+        boolean unused = time.await(giveUpAt, end);
+    }
+
+    /**
+     * Sends an operation that changes the hold, and waits for what becomes of it. Values and results are handed over
+     * one at a time, beside one change of mode: what is told does not say which of several it is about.
+     */
+    public CompletableFuture<ClaimUpdate> change(LockOperation operation) {
+        CompletableFuture<ClaimUpdate> pending = new CompletableFuture<>();
+        if (operation instanceof LockOperation.Convert) {
+            conversion = pending;
+        } else {
+            attachment = pending;
+        }
+        driver.want(operation);
+        return pending;
+    }
+
+    /** The hold is lost, as its session knows: what was to become of it will not. */
+    public void lost(ClaimUpdate.Lost update) {
+        complete(conversion, update);
+        complete(attachment, update);
+    }
+
+    private static void complete(@Nullable CompletableFuture<ClaimUpdate> pending, ClaimUpdate update) {
+        if (pending != null) {
+            pending.complete(update);
+        }
+    }
+
+    /** Takes updates; true if there will be no more. */
+    boolean take(ClaimUpdate update) {
+        if (update instanceof ClaimUpdate.Queued queued) {
+            queuePosition = queued;
+            answer(update, false);
+            return false;
+        }
+        HoldListener held = hold;
+        if (update instanceof ClaimUpdate.Contended) {
+            if (held != null) {
+                held.contended();
+            }
+            return false;
+        }
+        if (update instanceof ClaimUpdate.Granted) {
+            granted = true;
+            answer(update, true);
+            return false;
+        }
+        if (update instanceof ClaimUpdate.Done && !answered) {
+            answer(update, true);
+            return true;
+        }
+        if (answered && endsChange(update)) {
+            complete(changed(update), update);
+            return false;
+        }
+        if (update instanceof ClaimUpdate.Lost lost && held != null) {
+            held.takenAway(lost.reason(), lost.detail());
+        }
+        complete(conversion, update);
+        complete(attachment, update);
+        answer(update, true);
+        end.complete(update);
+        return true;
+    }
+
+    private static boolean endsChange(ClaimUpdate update) {
+        return update instanceof ClaimUpdate.Converted
+                || update instanceof ClaimUpdate.Done
+                || update instanceof ClaimUpdate.Busy
+                || update instanceof ClaimUpdate.Refused
+                || update instanceof ClaimUpdate.Failed;
+    }
+
+    /** What the updates are about; a value is attached at once, so that a failure is rather its own. */
+    private @Nullable CompletableFuture<ClaimUpdate> changed(ClaimUpdate update) {
+        CompletableFuture<ClaimUpdate> attaching = attachment;
+        boolean converts = update instanceof ClaimUpdate.Converted || update instanceof ClaimUpdate.Busy;
+        boolean attaches = attaching != null && !attaching.isDone();
+        return converts || (!attaches && !(update instanceof ClaimUpdate.Done)) ? conversion : attaching;
+    }
+
+    private void answer(ClaimUpdate update, boolean last) {
+        if (!answered) {
+            answered = last;
+            listener.accept(this, update);
+        }
+    }
+}

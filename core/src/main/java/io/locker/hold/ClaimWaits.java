@@ -1,0 +1,134 @@
+package io.locker.hold;
+
+import io.locker.api.LockInfo;
+import io.locker.api.LockTimeoutException;
+import io.locker.driver.ClaimDriver;
+import io.locker.driver.ClientContext;
+import io.locker.driver.ClientThreads;
+import io.locker.driver.SessionPool;
+import io.locker.protocol.ClaimUpdate;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waiting for updates on the client's clock, and for a turn. Who waits long or in vain for what this very process
+ * holds, by any of its clients, is told so: a backend shows only that somebody has it.
+ */
+public final class ClaimWaits {
+    /** How long a thread waits before it is worth a word. */
+    static final Duration LONG = Duration.ofSeconds(5);
+
+    /** How many holds of a session are gone through: who has more gets no answer rather than a late one. */
+    private static final int MOST = 10_000;
+
+    private static final Map<SessionPool, Boolean> CLIENTS = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private ClaimWaits() {}
+
+    /** Refuses to begin to wait on a thread that was interrupted before, as {@link java.util.concurrent} does. */
+    public static void throwIfInterrupted() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException("The thread was interrupted before it asked for the lock.");
+        }
+    }
+
+    /** Waits until a moment of the clock at most; null if nothing came. The future never completes exceptionally. */
+    static @Nullable ClaimUpdate awaitInterruptibly(
+            long giveUpAt, TimeSource time, CompletableFuture<ClaimUpdate> pending) throws InterruptedException {
+        CompletableFuture<@Nullable ClaimUpdate> bounded = new CompletableFuture<>();
+        CompletableFuture<?> unused = pending.thenAccept(bounded::complete);
+        TimeSource.Timer timer = time.at(giveUpAt, () -> bounded.complete(null));
+        try {
+            return bounded.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("Updates never fail.", e);
+        } finally {
+            timer.cancel();
+        }
+    }
+
+    /** Waits for the client's request timeout at most, through interrupts; null if nothing came. */
+    public static @Nullable ClaimUpdate awaitUpdate(
+            ClientContext client, CompletableFuture<ClaimUpdate> pending, ClaimDriver claimDriver) {
+        claimDriver.drive(pending::isDone);
+        long giveUpAt = client.time().nanos() + client.requestTimeout().toNanos();
+        return client.time().await(giveUpAt, pending) ? pending.join() : null;
+    }
+
+    /** The updates, or null if none came within the client's request timeout. */
+    static CompletableFuture<@Nullable ClaimUpdate> within(
+            ClientContext client, CompletableFuture<ClaimUpdate> pending) {
+        CompletableFuture<@Nullable ClaimUpdate> bounded = new CompletableFuture<>();
+        TimeSource time = client.time();
+        TimeSource.Timer timer =
+                time.at(time.nanos() + client.requestTimeout().toNanos(), () -> bounded.complete(null));
+        CompletableFuture<?> unused = pending.thenAccept(updates -> {
+            timer.cancel();
+            bounded.complete(updates);
+        });
+        return bounded;
+    }
+
+    /** Looks into the holds of one more client, for as long as somebody uses it. */
+    public static void register(SessionPool client) {
+        CLIENTS.put(client, true);
+    }
+
+    /** What those are told who did not get a lock in time. */
+    public static LockTimeoutException timeout(LockInfo seen) {
+        return timeout(seen, null);
+    }
+
+    /** What a holder is told who is to become the only one, and whom others keep from it. */
+    static LockTimeoutException timeout(LockInfo others, @Nullable ClientHold upgraded) {
+        return find(others, upgraded)
+                .map(own -> new LockTimeoutException(
+                        others, "heldBy=this process" + own.log().thread()))
+                .orElseGet(() -> new LockTimeoutException(others));
+    }
+
+    /** Waits for a lock; if that takes long and a hold of this process is in the way, the log is told. */
+    public static <T> T await(CompletableFuture<T> turn, ClientThreads threads, Supplier<LockInfo> seen)
+            throws InterruptedException, ExecutionException {
+        try {
+            return turn.get(LONG.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException late) {
+            tellOfWaiting(threads, seen, null);
+            return turn.get();
+        }
+    }
+
+    /** Tells the log that this thread waits for a hold of this process, if it does. Takes no time here. */
+    static void tellOfWaiting(ClientThreads threads, Supplier<LockInfo> seen, @Nullable ClientHold upgraded) {
+        Thread waiting = Thread.currentThread();
+        threads.log(() -> find(seen.get(), upgraded).ifPresent(own -> own.log().awaitedBy(waiting)));
+    }
+
+    private static Optional<ClientHold> find(LockInfo seen, @Nullable ClientHold except) {
+        Set<String> holders =
+                seen.holders().stream().map(LockInfo.Holder::session).collect(Collectors.toSet());
+        if (holders.isEmpty()) {
+            return Optional.empty();
+        }
+        SessionPool[] clients = CLIENTS.keySet().toArray(SessionPool[]::new); // in one step, unlike a stream of it
+        return Arrays.stream(clients)
+                .flatMap(client -> client.sessions().stream())
+                .filter(session -> holders.contains(session.id()))
+                .flatMap(session -> ClientHold.of(session).limit(MOST))
+                .filter(hold -> hold != except && hold.covers(seen.name()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,75 @@
+package io.locker.server.groups;
+
+import io.locker.nis.rpc.NisAddress;
+import io.locker.spi.BackendUri;
+import java.time.Duration;
+import java.util.Set;
+
+/**
+ * Groups whose members a directory has: one {@code directory} line of the access rules.
+ *
+ * @param address the directory, with its parameters
+ * @param groups the names of the groups
+ */
+public record GroupDirectorySettings(BackendUri address, Set<String> groups) {
+    private static final String REFRESH = "refreshSeconds";
+    private static final String MAX_AGE = "maxAgeSeconds";
+    private static final String INSECURE = "insecure";
+
+    /**
+     * Reads an address and checks it, without asking the directory.
+     *
+     * @param address the directory
+     * @param groups the names of the groups
+     * @return the source
+     * @throws IllegalArgumentException if the address makes no sense, or its answers could be forged
+     */
+    public static GroupDirectorySettings parse(String address, Set<String> groups) {
+        BackendUri uri = BackendUri.parse(address);
+        GroupDirectorySettings source = new GroupDirectorySettings(uri, Set.copyOf(groups));
+        if (!source.directory().isProtected() && !"true".equals(uri.parameters().get(INSECURE))) {
+            throw new IllegalArgumentException("Anybody on the network could forge the answers of this directory; use"
+                    + " TLS or a replica on this machine, or say insecure=true. address=" + uri);
+        }
+        if (source.maxAge().compareTo(source.refresh()) <= 0) {
+            throw new IllegalArgumentException("Members must be read again before they are too old. " + REFRESH + "="
+                    + source.refresh().toSeconds() + " " + MAX_AGE + "="
+                    + source.maxAge().toSeconds());
+        }
+        return source;
+    }
+
+    UserGroupDirectory directory() {
+        return switch (address.scheme()) {
+            case "nis" -> {
+                address.allowOnly(Set.of(REFRESH, MAX_AGE, INSECURE, "ypservPort"));
+                yield new NisGroupDirectory(NisAddress.of(address));
+            }
+            case "ldap", "ldaps" -> {
+                address.allowOnly(Set.of(REFRESH, MAX_AGE, INSECURE, "ca", "bindDn", "passwordFile"));
+                yield LdapGroupDirectory.of(address);
+            }
+            default ->
+                throw new IllegalArgumentException(
+                        "The address of a directory begins with nis://, ldap:// or ldaps://. address=" + address);
+        };
+    }
+
+    /** How long after one look-up the next begins. */
+    Duration refresh() {
+        return seconds(REFRESH, "30");
+    }
+
+    /** How long an answer counts while the directory gives no new one. */
+    Duration maxAge() {
+        return seconds(MAX_AGE, "900");
+    }
+
+    private Duration seconds(String parameter, String usual) {
+        String text = address.parameters().getOrDefault(parameter, usual);
+        if (!text.matches("[1-9][0-9]{0,6}")) {
+            throw new IllegalArgumentException("A time has 1 to 9999999 seconds. " + parameter + "=" + text);
+        }
+        return Duration.ofSeconds(Long.parseLong(text));
+    }
+}

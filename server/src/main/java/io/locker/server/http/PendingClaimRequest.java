@@ -1,0 +1,318 @@
+package io.locker.server.http;
+
+import io.locker.api.LockName;
+import io.locker.server.http.request.ApiRequest;
+import io.locker.server.http.request.HttpSessionId;
+import io.locker.server.http.request.Problem;
+import io.locker.service.ServiceMessage;
+import io.locker.service.ServiceMessage.CommandExecuted;
+import io.locker.statemachine.ClaimId;
+import io.locker.statemachine.Command;
+import io.locker.statemachine.Event;
+import io.locker.statemachine.Grant;
+import io.locker.statemachine.Reply;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.ScheduledFuture;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request that wants a claim to be granted, until it is answered: asks for the claim, sees how it stands, and waits.
+ *
+ * <ol>
+ *   <li>A grant that the engine made just now is told at once. Any other answer may be one that it remembers from an
+ *       earlier copy of the request, so the session is looked at before it is believed.
+ *   <li>Of two requests for one claim the later one decides what becomes of it; the earlier one is answered at once.
+ *   <li>While a request waits, the session of its hold is kept alive by the server, because the open connection shows
+ *       that somebody waits. From the grant on the client does that.
+ *   <li>What was not told to anybody is given up when the client goes, and only then: if something was told, the hold
+ *       stays until its lease ends.
+ * </ol>
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
+final class PendingClaimRequest implements SessionListener {
+    /** The server looks after a waiting session so many times in a lease. */
+    private static final int SIGNS = 4;
+
+    private final Exchange exchange;
+    private final EngineConnection connection;
+    private final ClaimController claims;
+    private final long began;
+    private final List<ScheduledFuture<?>> timers = new ArrayList<>();
+    private ClaimRequestParameters operation;
+    private long sign;
+    /** What is told from now on is about this claim, and not about an earlier one of the same id. */
+    private boolean begun;
+
+    private boolean waits;
+    private boolean over;
+
+    PendingClaimRequest(
+            Exchange exchange, EngineConnection connection, ClaimController claims, ClaimRequestParameters operation) {
+        this.exchange = exchange;
+        this.connection = connection;
+        this.claims = claims;
+        this.operation = operation;
+        began = claims.now();
+        sign = began;
+    }
+
+    @Override
+    public EventExecutor loop() {
+        return exchange.loop();
+    }
+
+    private ClaimId id() {
+        return operation.id();
+    }
+
+    private LockName name() {
+        return operation.name();
+    }
+
+    /** Asks for the claim. A kept lock counts as free, so even a request that does not wait queues to recall it. */
+    void acquire(ApiRequest.Acquire wanted) {
+        connection.listen(id(), this);
+        exchange.onGone(this::gone);
+        HttpSessionId session = operation.session();
+        if (wanted.minted()) {
+            exchange.setRepeatUri(exchange.uri() + "?requestId=" + session.word());
+            exchange.addDetail("requestId", session.word());
+        } else {
+            exchange.markRepeatable();
+        }
+        if (operation.isTooShortToRecall()) {
+            // Asked first, because the engine would answer a second try of this request as it did the first.
+            claims.isKept(name()).whenCompleteAsync(then(kept -> send(wanted, kept)), loop());
+        } else {
+            send(wanted, false);
+        }
+    }
+
+    private void send(ApiRequest.Acquire wanted, boolean recalls) {
+        if (recalls) {
+            operation = operation.recalling();
+        }
+        HttpSessionId session = operation.session();
+        List<Command> commands = new ArrayList<>();
+        if (session.ofOneHold()) {
+            commands.add(
+                    new Command.OpenSession(session.id(), wanted.how().origin().holder(), session.leaseMicros()));
+        }
+        commands.add(ClaimController.acquire(wanted, operation.mayWait()));
+        connection.executeAsListener(id(), this, commands).stream()
+                .reduce((opened, asked) -> opened.thenCombine(
+                        asked, (open, replied) -> open.reply() instanceof Reply.Done ? replied : open))
+                .ifPresent(answer -> answer.whenComplete(then(this::acquired)));
+    }
+
+    /** Sees how a claim stands that was made before. */
+    void await() {
+        connection.listen(id(), this);
+        exchange.onGone(this::stop);
+        look();
+    }
+
+    private <T> BiConsumer<T, @Nullable Throwable> then(Consumer<T> next) {
+        return (value, failure) -> {
+            if (over) {
+                return;
+            }
+            if (failure != null) {
+                stop();
+                exchange.fail(failure);
+                return;
+            }
+            exchange.<T>then(next).accept(value, null);
+        };
+    }
+
+    private void acquired(CommandExecuted replied) {
+        begun = true;
+        Reply reply = replied.reply();
+        ServiceMessage.LockDetails lock = replied.lock();
+        if (reply instanceof Reply.Granted granted
+                && lock != null
+                && lock.now() == granted.grant().since()) {
+            granted(granted.grant());
+        } else if (reply instanceof Reply.Granted) {
+            look();
+        } else if (reply instanceof Reply.Queued) {
+            if (!operation.mayWait()) {
+                operation = operation.recalling(); // an earlier copy of the request has begun to
+            }
+            look();
+        } else {
+            notGranted(reply);
+        }
+    }
+
+    /**
+     * The engine granted it just now, and tells nobody else. A grant that is only seen to stand may have been told by
+     * an earlier copy of the request, and is not given up.
+     */
+    private void granted(Grant grant) {
+        if (exchange.isGone() && operation.endsWithClient()) {
+            giveUp();
+        } else {
+            held(grant);
+        }
+    }
+
+    private void notGranted(Reply reply) {
+        if (operation.session().ofOneHold() && !(reply instanceof Reply.Refused refused && isOver(refused))) {
+            giveUp();
+        } else {
+            stop();
+        }
+        if (reply instanceof Reply.Busy) {
+            claims.tellBusy(exchange, connection, operation);
+        } else {
+            exchange.fail(ProblemMapper.of(name(), id(), reply));
+        }
+    }
+
+    /** An earlier copy of the request was answered, and its hold was given back. */
+    private static boolean isOver(Reply.Refused refused) {
+        return refused.reason() == Reply.Refusal.STALE;
+    }
+
+    /** Looks at how the session stands, and is told from now on. */
+    private void look() {
+        sign = claims.now();
+        connection.resume(loop(), id().session()).whenComplete(then(this::sessionSeen));
+    }
+
+    private void sessionSeen(ServiceMessage.SessionResumed resumed) {
+        begun = true;
+        Reply reply = ClaimController.standing(resumed, name(), id());
+        if (reply instanceof Reply.Granted granted) {
+            held(granted.grant());
+        } else if (reply instanceof Reply.Queued queued) {
+            queued(queued);
+        } else {
+            stop();
+            exchange.fail(ProblemMapper.of(name(), id(), reply));
+        }
+    }
+
+    private void queued(Reply.Queued place) {
+        Duration left = operation.maxWait().minusNanos(claims.now() - began);
+        if (left.isNegative() || left.isZero()) {
+            elapsed(place);
+            return;
+        }
+        waits = true;
+        if (exchange.isGone()) {
+            gone();
+            return;
+        }
+        timers.add(exchange.later(left, this::look));
+        if (operation.session().ofOneHold()) {
+            keepSessionAlive();
+        }
+    }
+
+    private void keepSessionAlive() {
+        timers.add(exchange.later(Duration.ofMillis(operation.session().leaseMillis() / SIGNS), () -> {
+            if (!over) {
+                long sent = claims.now();
+                connection.reply(loop(), new Command.Heartbeat(id().session())).whenComplete((reply, failure) -> {
+                    sign = failure == null ? sent : sign;
+                });
+                keepSessionAlive();
+            }
+        }));
+    }
+
+    /** The time to wait is over, and the claim is in the queue. */
+    private void elapsed(Reply.Queued place) {
+        if (operation.staysInQueue()) {
+            stop();
+            exchange.answer(claims.waiting(operation, place, remaining()));
+        } else {
+            giveUp().whenComplete(exchange.then(reply -> {
+                if (reply instanceof Reply.Broken) {
+                    exchange.fail(ProblemMapper.of(name(), id(), reply));
+                } else {
+                    claims.tellBusy(exchange, connection, operation);
+                }
+            }));
+        }
+    }
+
+    /** Gives the claim up, unless the same request came again meanwhile. */
+    private CompletableFuture<Reply> giveUp() {
+        end();
+        return connection.giveUp(id(), this, ClaimController.undoing(operation));
+    }
+
+    private Duration remaining() {
+        return Duration.ofMillis(operation.session().leaseMillis()).minusNanos(claims.now() - sign);
+    }
+
+    private void held(Grant grant) {
+        stop();
+        exchange.answer(claims.held(operation, grant, remaining()));
+    }
+
+    @Override
+    public void happened(Event event) {
+        if (over || !begun) {
+            return;
+        }
+        if (event instanceof Event.SessionEnded ended) {
+            stop();
+            exchange.fail(Problem.of(410, "session-ended", "The session has ended. expired=" + ended.expired(), false)
+                    .with("session", ended.session()));
+        } else if (event instanceof Event.ClaimEvent ofClaim && ofClaim.claim().equals(id())) {
+            if (event instanceof Event.Granted granted && granted.lock().equals(name())) {
+                granted(granted.grant());
+            } else if (event instanceof Event.Broken broken) {
+                stop();
+                exchange.fail(ProblemMapper.of(name(), id(), broken.note()));
+            }
+        }
+    }
+
+    @Override
+    public void ended(EngineUnavailableException why) {
+        if (!over) {
+            stop();
+            exchange.fail(why);
+        }
+    }
+
+    @Override
+    public void replaced() {
+        stop();
+        exchange.fail(Problem.of(409, "repeated", "The same request came again, and that one is answered.", false));
+    }
+
+    /** The client has gone before anything was told. */
+    private void gone() {
+        if (!over && waits) {
+            if (operation.endsWithClient()) {
+                giveUp();
+            } else {
+                stop();
+            }
+        }
+    }
+
+    private void stop() {
+        end();
+        connection.leave(id(), this);
+    }
+
+    private void end() {
+        over = true;
+        timers.forEach(timer -> timer.cancel(false));
+        timers.clear();
+    }
+}

@@ -1,0 +1,488 @@
+package io.locker.server.raft;
+
+import com.alipay.sofa.jraft.Node;
+import com.alipay.sofa.jraft.RaftGroupService;
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.closure.ReadIndexClosure;
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import com.alipay.sofa.jraft.core.State;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.entity.Task;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
+import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import io.locker.server.log.LogException;
+import io.locker.server.log.LogStateMachine;
+import io.locker.server.log.LogStatus;
+import io.locker.server.log.ReplicatedLog;
+import io.locker.server.tls.ReloadingTls;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicated log by SOFAJRaft: Raft over TCP, every entry and every vote on the disk before it counts. A node whose
+ * data directory is empty takes part only once it knows that it forgets nothing, see {@link BootstrapDecision}.
+ */
+public final class RaftReplicatedLog implements ReplicatedLog {
+    /**
+     * Nodes look whether there is a leader at intervals of the election timeout and a random part of this share of it,
+     * so that they do not stand at the same moment. The greater the share, the later a leader's death is seen.
+     */
+    private static final int ELECTION_SPREAD = 4;
+
+    private static final int NO_TIMED_SNAPSHOTS = 0;
+    private static final int CONFIRM_SECONDS = 2;
+
+    private final RaftSettings settings;
+    private final Optional<ReloadingTls> tls;
+    private final DataDirectory directory;
+    private final FsyncListener fsyncs;
+    private final RaftStateMachine adapter;
+    private final PeerServer port;
+    private final PeerStatusClient questions;
+    private final MembershipChanges members;
+    private final ClusterJoin entrance;
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private final ReentrantLock changing = new ReentrantLock();
+    private volatile @Nullable RaftGroupService service;
+    private volatile long applied;
+
+    private RaftReplicatedLog(
+            RaftSettings settings,
+            Optional<ReloadingTls> tls,
+            DataDirectory directory,
+            LogStateMachine machine,
+            FsyncListener fsyncs) {
+        this.fsyncs = fsyncs;
+        this.settings = settings;
+        this.tls = tls;
+        this.directory = directory;
+        adapter = new RaftStateMachine(machine);
+        questions = new PeerStatusClient(tls);
+        members = new MembershipChanges(this::node, this::standing, questions);
+        BootstrapDecision role = new BootstrapDecision(
+                directory.identity(), settings.group().nodes(), settings.group().founds());
+        entrance = new ClusterJoin(new JoiningRaftLog(), questions, role.others());
+        port = PeerServer.open(peer(settings.address()), settings.listen(), new TlsNodeOptions(tls), this::answer);
+        boolean begun = false;
+        try {
+            boolean decided = !directory.isOpen();
+            if (!decided && role.others().isEmpty()) {
+                // Nobody else can know more.
+                begin(role.evaluateRound(Map.of()).or(() -> role.evaluateRound(Map.of())));
+                decided = true;
+            } else if (decided) {
+                begin(Optional.empty());
+            }
+            entrance.start(decided ? null : role);
+            begun = true;
+        } finally {
+            if (!begun) {
+                port.shutdown();
+            }
+        }
+    }
+
+    /** What the way into the log needs of it. */
+    private final class JoiningRaftLog implements ClusterJoin.JoiningNode {
+        @Override
+        public PeerDiscoveryResponse standing() {
+            return RaftReplicatedLog.this.standing();
+        }
+
+        @Override
+        public void begin(BootstrapDecision.Role role) {
+            RaftReplicatedLog.this.begin(Optional.of(role));
+        }
+
+        @Override
+        public boolean isOutside() {
+            NodeIdentity self = directory.identity();
+            return self.number() != 0 && !adapter.members().contains(self.peer().toString());
+        }
+
+        @Override
+        public boolean isVoter() {
+            return RaftReplicatedLog.this
+                    .standing()
+                    .members()
+                    .contains(directory.identity().peer().toString());
+        }
+
+        @Override
+        public void failed(LogException why) {
+            adapter.fail(why);
+        }
+    }
+
+    /** Takes part, as was decided, or else as who is written in the directory. */
+    private void begin(Optional<BootstrapDecision.Role> role) {
+        changing.lock();
+        try {
+            if (!closed.get()) {
+                String wanted = settings.group().name();
+                role.ifPresent(as -> directory.assignTo(as.identity(), wanted.isEmpty() ? as.group() : wanted));
+                service = started();
+                var unused = ThreadPoolsFactory.runInThread(directory.group(), this::connectToPeers);
+            }
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private RaftGroupService started() {
+        NodeIdentity self = directory.identity();
+        RaftGroupService fresh =
+                new RaftGroupService(directory.group(), self.peer(), filled(new TlsNodeOptions(tls), self), port);
+        try {
+            Node unused = fresh.start(false);
+            directory.opened();
+        } catch (RuntimeException e) {
+            throw new LogException(
+                    "The log cannot be opened; what was found is in the program's log. address=" + settings.address()
+                            + " why=\"" + e.getMessage() + "\"",
+                    e);
+        }
+        return fresh;
+    }
+
+    /** Returns the engine's part; throws IllegalStateException while this node does not take part. */
+    Node node() {
+        RaftGroupService present = service;
+        Node node = present == null ? null : present.getRaftNode();
+        if (node == null) {
+            throw new IllegalStateException("This node takes no part in the log.");
+        }
+        return node;
+    }
+
+    /** Says how this node stands, for other nodes. */
+    private PeerDiscoveryResponse standing() {
+        RaftSettings.Group group = settings.group();
+        if (service == null) {
+            return new PeerDiscoveryResponse(
+                    directory.identity(),
+                    PeerDiscoveryResponse.Activity.EMPTY,
+                    "",
+                    group.founds() ? group.nodes() : List.of());
+        }
+        List<String> present = adapter.members();
+        boolean leads = false;
+        if (node() instanceof NodeImpl open) {
+            leads = open.isLeader(false);
+            present = open.getCurrentConf().listPeers().stream()
+                    .map(PeerId::toString)
+                    .toList();
+        }
+        PeerDiscoveryResponse.Activity part =
+                leads ? PeerDiscoveryResponse.Activity.LEADS : PeerDiscoveryResponse.Activity.FOLLOWS;
+        return new PeerDiscoveryResponse(directory.identity(), part, directory.group(), present);
+    }
+
+    private PeerDiscoveryResponse answer(PeerDiscoveryResponse asks) {
+        members.heard(asks);
+        return standing();
+    }
+
+    /**
+     * Connects with the other nodes. The first vote would do that else, and each moment that it takes is one in which
+     * another node begins a vote of its own, so that neither is elected.
+     */
+    private void connectToPeers() {
+        if (node() instanceof NodeImpl open) {
+            for (PeerId peer : open.getCurrentConf().listPeers()) {
+                if (!peer.getEndpoint().equals(open.getServerId().getEndpoint())) {
+                    boolean unused = open.getRpcService().connect(peer.getEndpoint());
+                }
+            }
+        }
+    }
+
+    /**
+     * Opens this node's part of a log. It takes part from now on, or, if its data directory is empty and there are
+     * other nodes, from when it knows that it has forgotten nothing; {@link #status()} says for what it waits.
+     *
+     * @param settings how to keep it
+     * @param machine what applies the log; called from now on, also before this returns
+     * @return the log
+     * @throws LogException if the directory is used by another process, was written by a later version, is a copy or
+     *     damaged, or the port for other nodes cannot be opened
+     */
+    public static RaftReplicatedLog open(RaftSettings settings, LogStateMachine machine) {
+        return open(settings, Optional.empty(), machine, FsyncListener.NONE);
+    }
+
+    /**
+     * Opens this node's part of a log, as {@link #open(RaftSettings, LogStateMachine)} does.
+     *
+     * @param settings how to keep it
+     * @param tls the certificates for other nodes; empty to talk with them in the open
+     * @param machine what applies the log; called from now on, also before this returns
+     * @param fsyncs is told of writes to the disk
+     * @return the log
+     * @throws LogException as there
+     */
+    public static RaftReplicatedLog open(
+            RaftSettings settings, Optional<ReloadingTls> tls, LogStateMachine machine, FsyncListener fsyncs) {
+        RocksSettings.apply();
+        DataDirectory directory = DataDirectory.open(settings);
+        try {
+            TornRecordRepair.cutOff(Path.of(directory.part("log")));
+            return new RaftReplicatedLog(settings, tls, directory, machine, fsyncs);
+        } catch (RuntimeException e) {
+            directory.close();
+            throw e;
+        }
+    }
+
+    /**
+     * Makes the data of a node of a new log that begins with an image. All nodes of the log are begun with the same
+     * one, or wait to be taken in.
+     *
+     * @param settings how it will be kept: the group has a name that no group had before, and its members
+     * @param index of the entry that counts as the last one
+     * @param term of that entry
+     * @param image all there is
+     * @throws LogException if the directory holds something, or cannot be written; nothing is left behind then
+     */
+    public static void begin(RaftSettings settings, long index, long term, LogStateMachine.Image image) {
+        SnapshotBootstrap founding = new SnapshotBootstrap(settings, index, term);
+        founding.write(image);
+    }
+
+    /**
+     * Reads the data directory of a node that does not run, whatever cluster it was of.
+     *
+     * @param directory the directory
+     * @param machine loads and applies all there is
+     * @return the last term that the node knew
+     * @throws LogException if a node uses the directory, or it cannot be read
+     */
+    public static long read(Path directory, LogStateMachine machine) {
+        return OfflineLogReader.read(directory, machine);
+    }
+
+    /** Returns who founded the log; of use while it has no entry. Directories of earlier versions do not say it. */
+    private Collection<String> founders(NodeIdentity self) {
+        boolean unsaid = self.number() == 0
+                && self.founders().isEmpty()
+                && settings.group().founds();
+        return unsaid ? settings.group().nodes() : self.founders().keySet();
+    }
+
+    private NodeOptions filled(NodeOptions options, NodeIdentity self) {
+        RaftOptions raft = new RaftOptions();
+        raft.setSync(true);
+        raft.setSyncMeta(true);
+        raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
+        raft.setOpenStatistics(false);
+        options.setRaftOptions(raft);
+        options.setFsm(adapter);
+        options.setServiceFactory(new ObservedStorageFactory(fsyncs));
+        options.setElectionTimeoutMs((int) settings.electionTimeout().toMillis());
+        raft.setMaxElectionDelayMs((int) settings.electionTimeout().toMillis() / ELECTION_SPREAD);
+        Configuration founders = new Configuration();
+        founders(self).forEach(founder -> founders.addPeer(peer(founder)));
+        options.setInitialConf(founders);
+        options.setLogUri(directory.part("log"));
+        options.setRaftMetaUri(directory.part("vote"));
+        options.setSnapshotUri(directory.part("snapshot"));
+        options.setSnapshotIntervalSecs(NO_TIMED_SNAPSHOTS);
+        options.setDisableCli(true);
+        // These wait for their moments; the engine's own timers look at the clock a thousand times a second.
+        options.setSharedElectionTimer(true);
+        options.setSharedVoteTimer(true);
+        options.setSharedStepDownTimer(true);
+        options.setSharedSnapshotTimer(true);
+        return options;
+    }
+
+    static PeerId peer(String address) {
+        PeerId peer = new PeerId();
+        if (!peer.parse(address)) {
+            throw new LogException("An address of a node has the form host:port. address=" + address, null);
+        }
+        return peer;
+    }
+
+    @Override
+    public void append(long term, byte[] entry, Consumer<AppendFailure> failed) {
+        Task task = new Task(ByteBuffer.wrap(entry), status -> {
+            if (!status.isOk()) {
+                failed.accept(failure(status));
+            }
+        });
+        task.setExpectedTerm(term);
+        try {
+            node().apply(task);
+        } catch (IllegalStateException e) {
+            failed.accept(AppendFailure.NOT_APPENDED); // it takes no part yet, or is being closed
+        }
+    }
+
+    /** Only being busy is told before anything is appended and never after. */
+    private static AppendFailure failure(Status status) {
+        return status.getRaftError() == RaftError.EBUSY ? AppendFailure.NOT_APPENDED : AppendFailure.UNKNOWN;
+    }
+
+    @Override
+    public void confirmLeadership(Consumer<Boolean> done) {
+        CompletableFuture<Boolean> led = new CompletableFuture<>();
+        var unused =
+                led.completeOnTimeout(false, CONFIRM_SECONDS, TimeUnit.SECONDS).thenAccept(done);
+        try {
+            // The engine's own timeout would start one more timer that looks at the clock a thousand times a second.
+            node().readIndex(new byte[0], new ReadIndexClosure(-1) {
+                @Override
+                public void run(Status status, long index, byte[] context) {
+                    led.complete(status.isOk());
+                }
+            });
+        } catch (IllegalStateException e) {
+            led.complete(false); // it is being closed
+        }
+    }
+
+    @Override
+    public LogStatus status() {
+        @Nullable PeerId leader = service == null ? null : leaderId();
+        Optional<String> leading = leader == null || leader.isEmpty()
+                ? Optional.empty()
+                : Optional.of(leader.getEndpoint().toString());
+        LogStatus.Term latest = new LogStatus.Term(adapter.term(), leading);
+        return new LogStatus(settings.address(), latest, names(), applied(), entrance.waitsFor());
+    }
+
+    @Override
+    public List<String> respondingMembers() {
+        try {
+            return node().listAlivePeers().stream()
+                    .map(member -> member.getEndpoint().toString())
+                    .toList();
+        } catch (IllegalStateException e) {
+            return List.of(); // it does not lead
+        }
+    }
+
+    private @Nullable PeerId leaderId() {
+        try {
+            return node().getLeaderId();
+        } catch (IllegalStateException e) {
+            return null; // it was closed
+        }
+    }
+
+    /** An engine that has failed or was closed says nothing any more; what it said last holds then. */
+    private long applied() {
+        try {
+            long now = node().getLastAppliedLogIndex();
+            applied = now;
+            return now;
+        } catch (IllegalStateException e) {
+            return applied;
+        }
+    }
+
+    private List<String> names() {
+        List<String> committed = adapter.members();
+        if (!committed.isEmpty()) {
+            return committed.stream().map(PeerDiscoveryResponse::name).toList();
+        }
+        try {
+            return node().listPeers().stream()
+                    .map(member -> member.getEndpoint().toString())
+                    .toList();
+        } catch (IllegalStateException e) {
+            return settings.group().founds() ? settings.group().nodes() : List.of();
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> snapshot() {
+        // On another thread: it is the machine's that asks, and its engine would wait for itself.
+        return MembershipChanges.whenDone("The snapshot was not saved.", done -> {
+            Node open = node();
+            var unused = ThreadPoolsFactory.runInThread(directory.group(), () -> open.snapshot(done));
+        });
+    }
+
+    @Override
+    public CompletableFuture<Void> add(String address) {
+        return members.add(address);
+    }
+
+    @Override
+    public CompletableFuture<Void> remove(String address) {
+        return members.remove(address);
+    }
+
+    @Override
+    public CompletableFuture<Void> transferTo(String address) {
+        return transfer(() -> members.member(address), "The other node was not asked to lead. node=" + address);
+    }
+
+    @Override
+    public CompletableFuture<Void> handOver() {
+        return transfer(() -> PeerId.ANY_PEER, "No other node was asked to lead.");
+    }
+
+    private CompletableFuture<Void> transfer(Supplier<PeerId> to, String sentence) {
+        try {
+            Status status = node().transferLeadershipTo(to.get());
+            return status.isOk()
+                    ? CompletableFuture.completedFuture(null)
+                    : CompletableFuture.failedFuture(MembershipChanges.failed(sentence, status));
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(new LogException(sentence, e));
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!closed.compareAndSet(false, true)) {
+            return;
+        }
+        adapter.close();
+        entrance.close();
+        questions.close();
+        changing.lock(); // not while the engine is being started
+        try {
+            end();
+        } finally {
+            changing.unlock();
+        }
+    }
+
+    private void end() {
+        RaftGroupService present = service;
+        if (present == null) {
+            port.shutdown();
+            directory.close();
+            return;
+        }
+        Node node = present.getRaftNode();
+        present.shutdown();
+        try {
+            node.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (node.getNodeState() == State.STATE_SHUTDOWN) {
+            directory.close();
+        }
+    }
+}

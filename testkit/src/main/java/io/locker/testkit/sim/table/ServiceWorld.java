@@ -1,0 +1,72 @@
+package io.locker.testkit.sim.table;
+
+import io.locker.statemachine.LockTable;
+import io.locker.testkit.sim.world.NetworkLink;
+import io.locker.testkit.sim.world.PlantedBug;
+import io.locker.testkit.sim.world.SeededRandom;
+import io.locker.testkit.sim.world.SimProcess;
+import java.util.Set;
+import java.util.function.Function;
+
+/** A world of processes that ask one lock service, each with the lock client that runs in production. */
+public final class ServiceWorld extends TableWorld {
+    private final SimLockService service;
+    private final TableWorldFaultInjector faults;
+
+    /**
+     * Makes a world.
+     *
+     * @param seed what all that happens follows from
+     * @param bugs what is wrong in it on purpose
+     * @param keepsText whether its trace is kept as text
+     * @param opener makes the service, which takes machines, networks and chance from the world
+     */
+    public ServiceWorld(
+            long seed, Set<PlantedBug> bugs, boolean keepsText, Function<ServiceWorld, SimLockService> opener) {
+        super(seed, bugs, keepsText);
+        service = opener.apply(this);
+        faults = new TableWorldFaultInjector(this, dice().split());
+    }
+
+    @Override
+    TableClientProcess newProcess(int number, SimProcess host, NetworkLink link) {
+        return new ServiceClientProcess(this, number, host, link);
+    }
+
+    SimLockService service() {
+        return service;
+    }
+
+    @Override
+    LockTable table() {
+        return service.table();
+    }
+
+    @Override
+    void beginFaults() {
+        service.begin();
+        faults.begin();
+    }
+
+    @Override
+    void healFaults() {
+        faults.heal();
+        service.heal();
+    }
+
+    @Override
+    public long faults() {
+        return faults.count();
+    }
+
+    /** Something goes wrong inside the service. */
+    @Override
+    void restart() {
+        service.fail(dice());
+    }
+
+    @Override
+    void turnOver(SeededRandom chance) {
+        service.fail(chance);
+    }
+}
