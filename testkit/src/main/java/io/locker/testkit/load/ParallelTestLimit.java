@@ -47,7 +47,18 @@ final class ParallelTestLimit {
         lock.lock();
         try {
             running--;
-            room.signal();
+            if (running < limit) {
+                room.signal();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    int running() {
+        lock.lock();
+        try {
+            return running;
         } finally {
             lock.unlock();
         }

@@ -5,6 +5,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 
 /**
  * Holds the start of a test back while the processors are overloaded. Tests that wait can run in dozens. If as many
@@ -13,7 +15,9 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
  *
  * <p>Found by JUnit where the detection of extensions is on. Does nothing unless tests run in parallel.
  */
-public final class ParallelTestThrottle implements BeforeEachCallback {
+public final class ParallelTestThrottle implements TestInstancePreConstructCallback, BeforeEachCallback {
+    private static final Namespace PERMITS = Namespace.create(ParallelTestThrottle.class);
+
     /** Enough to keep a processor busy, while each thread still gets a good share of it. */
     private static final double MAX_THREADS_PER_PROCESSOR = 2.5;
 
@@ -26,14 +30,40 @@ public final class ParallelTestThrottle implements BeforeEachCallback {
     public ParallelTestThrottle() {}
 
     @Override
+    public ExtensionContextScope getTestInstantiationExtensionContextScope(ExtensionContext root) {
+        return ExtensionContextScope.TEST_METHOD;
+    }
+
+    /** Many tests start their servers in the initializer of a field. */
+    @Override
+    public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context)
+            throws InterruptedException {
+        if (context.getTestMethod().isPresent()) {
+            admit(context);
+        }
+    }
+
+    /** For tests that share one instance. */
+    @Override
     public void beforeEach(ExtensionContext context) throws InterruptedException {
-        if (context.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::parseBoolean)
-                .orElse(false)) {
+        admit(context);
+    }
+
+    private static void admit(ExtensionContext test) throws InterruptedException {
+        boolean parallel = test.getConfigurationParameter(
+                        "junit.jupiter.execution.parallel.enabled", Boolean::parseBoolean)
+                .orElse(false);
+        if (parallel && test.getStore(PERMITS).get(test.getUniqueId()) == null) {
             LIMIT.acquire();
             // JUnit closes it when the test has ended, however it ends.
             AutoCloseable permit = LIMIT::release;
-            context.getStore(Namespace.create(ParallelTestThrottle.class)).put("permit", permit);
+            test.getStore(PERMITS).put(test.getUniqueId(), permit);
         }
+    }
+
+    /** How many tests of this process have been admitted and have not ended. */
+    static int running() {
+        return LIMIT.running();
     }
 
     private static ParallelTestLimit followingTheLoad() {

@@ -83,6 +83,8 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
 
     @Override
     public void beforeEach(ExtensionContext context) {
+        // Pauses while the test waited for its start did it no harm.
+        STARTED.replace(context.getUniqueId(), System.nanoTime());
         decide(context);
     }
 
