@@ -115,6 +115,7 @@ public final class LockClient implements AutoCloseable {
         router = routing.apply(context);
         keptLocks = new KeptLockSelector(this, settings.keepsLocks());
         holdContext = new HoldContext(context, new LocalDeadlockDetector(), keptLocks::contended);
+        // Registered weakly. Each hold keeps this client, and so its sessions, reachable through the listener above.
         ClaimWaits.register(sessions);
     }
 

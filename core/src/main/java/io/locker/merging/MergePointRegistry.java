@@ -107,7 +107,8 @@ public final class MergePointRegistry {
                     limit,
                     () -> answer.completeExceptionally(new LockTimeoutException(
                             queue.seen(),
-                            "awaited=the result of a computation" + (queue.hasTurn() ? " heldBy=this process" : ""))));
+                            "awaited=the result of a computation"
+                                    + (queue.isWorking() ? " worker=this process" : ""))));
         }
         AtomicBoolean left = new AtomicBoolean();
         Runnable leave = () -> {

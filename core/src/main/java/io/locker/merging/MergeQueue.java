@@ -362,7 +362,7 @@ final class MergeQueue {
         submission
                 .answer()
                 .completeExceptionally(
-                        why == null ? new LockTimeoutException(seen, hasTurn() ? "heldBy=this process" : "") : why);
+                        why == null ? new LockTimeoutException(seen, isWorking() ? "worker=this process" : "") : why);
     }
 
     private @Nullable RuntimeException lastFailure(Submission submission) {
@@ -380,8 +380,8 @@ final class MergeQueue {
         return claim == null ? new LockInfo(name, 0, List.of(), List.of(), Optional.empty()) : claim.seen();
     }
 
-    /** Whether this client has the turn. It does not show in {@link #seen()}, which has only the others. */
-    boolean hasTurn() {
+    /** Whether the worker runs in this client. Its hold does not show in {@link #seen()}, which has only the others. */
+    boolean isWorking() {
         return workerThread != null;
     }
 

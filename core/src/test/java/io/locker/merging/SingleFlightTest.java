@@ -122,7 +122,7 @@ class SingleFlightTest {
 
         assertThatThrownBy(() -> flight(client).get(this::compute, Duration.ofMillis(20)))
                 .isInstanceOf(LockTimeoutException.class)
-                .hasMessageEndingWith("heldBy=this process");
+                .hasMessageEndingWith("worker=this process");
         mayEnd.countDown();
         assertThat(patient.get(20, TimeUnit.SECONDS)).isEqualTo("result 1");
     }

@@ -60,7 +60,7 @@ final class LockText {
         }
         info.value()
                 .ifPresent(value -> page.append("\n  ")
-                        .append(value(value))
+                        .append(value(value, info.holders()))
                         .append(", ")
                         .append(Durations.describe(value.age()))
                         .append(" old"));
@@ -68,12 +68,19 @@ final class LockText {
     }
 
     /** The value of an election is shown as its leader gave it, without the line that elections put before it. */
-    private static String value(AttachedValue value) {
+    private static String value(AttachedValue value, List<Holder> holders) {
         return LeaderAttachment.of(Optional.of(value))
-                .map(leader ->
-                        (leader.kind() == LeaderAttachment.Kind.NEXT ? "lead handed over to " : "leader's value ")
-                                + quoted(leader.text()) + " from token " + leader.token())
+                .map(leader -> label(leader, holders) + " " + quoted(leader.text()))
                 .orElseGet(() -> "value " + quoted(value.text()));
+    }
+
+    /** A leader that dies leaves its value behind. */
+    private static String label(LeaderAttachment leader, List<Holder> holders) {
+        if (leader.kind() == LeaderAttachment.Kind.NEXT) {
+            return "lead handed over to";
+        }
+        boolean leads = holders.stream().anyMatch(holder -> holder.token().equals(leader.token()));
+        return leads ? "leader's value" : "former leader's value";
     }
 
     private static String quoted(String text) {

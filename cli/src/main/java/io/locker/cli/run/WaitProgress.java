@@ -63,10 +63,10 @@ final class WaitProgress {
 
     /** Leaves the terminal as it was. */
     void clear() {
-        if (isShown) {
+        if (isShown && !isInBackground()) {
             Terminal.erase();
-            isShown = false;
         }
+        isShown = false;
     }
 
     private String text(LockInfo seen) {

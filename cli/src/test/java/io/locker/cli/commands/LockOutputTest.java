@@ -94,15 +94,22 @@ final class LockOutputTest {
 
         @Test
         void showsWhatALeaderAttachedAsTheLeaderGaveIt() {
-            assertThat(pageWithValue("election/1 value 7168\nhttp://node-7"))
-                    .endsWith("\n  leader's value \"http://node-7\" from token 7168, 2 s old");
+            assertThat(pageWithValue("election/1 value " + GREAT + "\nhttp://node-7"))
+                    .endsWith("\n  leader's value \"http://node-7\", 2 s old");
             assertThat(pageWithValue("election/1 next 7168\nnode-8"))
-                    .endsWith("\n  lead handed over to \"node-8\" from token 7168, 2 s old");
+                    .endsWith("\n  lead handed over to \"node-8\", 2 s old");
+        }
+
+        @Test
+        void doesNotTakeADeadLeadersValueForThatOfTheHolder() {
+            assertThat(pageWithValue("election/1 value 7168\nhttp://node-7"))
+                    .endsWith("\n  former leader's value \"http://node-7\", 2 s old");
         }
 
         private static String pageWithValue(String text) {
             AttachedValue value = new AttachedValue(text, Duration.ofSeconds(2));
-            return LockText.page(new LockInfo(new LockName("billing"), 0, List.of(), List.of(), Optional.of(value)));
+            return LockText.page(
+                    new LockInfo(new LockName("billing"), 0, HELD.holders(), List.of(), Optional.of(value)));
         }
     }
 
