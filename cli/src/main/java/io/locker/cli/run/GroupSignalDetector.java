@@ -39,7 +39,11 @@ final class GroupSignalDetector implements AutoCloseable {
 
     private GroupSignalDetector() {}
 
-    /** Calls a witness, without waiting for it. */
+    /**
+     * Starts a witness, without waiting for it. Call this after the command has started: an earlier witness could die
+     * of a signal that the command never got, and nobody would forward that. In this order, a signal in between arrives
+     * twice.
+     */
     static GroupSignalDetector start() {
         GroupSignalDetector witness = new GroupSignalDetector();
         witness.replaceLater();
@@ -117,10 +121,15 @@ final class GroupSignalDetector implements AutoCloseable {
         }
     }
 
-    /** On a busy machine a process may have a signal and not have had a processor to die on. */
+    /**
+     * On a busy machine, a process may have a signal and no processor to die on. Its handle asks the system whether it
+     * is gone; the {@link Process} learns that later.
+     */
     private boolean isDying() {
         Process present = process;
-        return present != null && (!present.isAlive() || LinuxProcessInfo.hasUnseenSignal(present.pid()));
+        return present != null
+                && (LinuxProcessInfo.hasUnseenSignal(present.pid())
+                        || !present.toHandle().isAlive());
     }
 
     /** Waits for nobody: a witness that is being called just now is sent away by who calls it. */

@@ -26,13 +26,9 @@ final class GroupSignalTest extends CommandTest {
         words.addAll(Installation.shared().command());
         words.addAll(List.of("run", "a", "--"));
         words.addAll(List.of(command));
-        TestProcess run =
-                start(words, Map.of(), Redirect.from(new File("/dev/null"))).awaitOut("held");
-        Await.until(
-                "the witness",
-                () -> run.descendants().stream()
-                        .anyMatch(one -> one.info().command().orElse("").endsWith("/cat")));
-        return run;
+        return start(words, Map.of(), Redirect.from(new File("/dev/null")))
+                .awaitOut("held")
+                .awaitWitness();
     }
 
     private static long times(TestProcess run, String word) {

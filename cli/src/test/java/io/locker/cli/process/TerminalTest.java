@@ -108,7 +108,7 @@ final class TerminalTest extends CommandTest {
             IgnoredSignals.assumeHeard("INT");
             String script = "trap 'echo got INT' INT; echo held; read line; read line; echo end";
             TestProcess run = onTerminal(locker("run a -- bash -c \"" + script + "\""), Map.of());
-            run.awaitOut("held");
+            run.awaitOut("held").awaitWitness();
             run.type("\u0003");
             run.awaitOut("got INT");
             run.type("x\ny\n");
@@ -126,7 +126,7 @@ final class TerminalTest extends CommandTest {
             Path told = Files.createFile(file("told"));
             String script = "trap 'echo HUP >>" + told + "' HUP; echo held; while :; do sleep 0.05; done";
             TestProcess run = onTerminal(locker("run a -- bash -c \"" + script + "\""), Map.of());
-            run.awaitOut("held");
+            run.awaitOut("held").awaitWitness();
             List<ProcessHandle> all = run.descendants();
             try {
                 run.signal("KILL");

@@ -64,6 +64,15 @@ final class TestProcess {
         return this;
     }
 
+    /** Waits for the idle {@code cat} beside the command. Before it runs, a signal to all reaches the command twice. */
+    TestProcess awaitWitness() {
+        Await.until(
+                "the witness",
+                () -> process.descendants()
+                        .anyMatch(one -> one.info().command().orElse("").endsWith("/cat")));
+        return this;
+    }
+
     private boolean hasWritten(Supplier<String> stream, String text) {
         boolean ended = !process.isAlive(); // asked first, as the text may be its last words
         if (stream.get().contains(text)) {
