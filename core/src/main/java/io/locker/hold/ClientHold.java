@@ -66,8 +66,8 @@ public final class ClientHold implements HoldListener {
         this.grant = grant;
         this.terms = terms;
         token = new FencingToken(grant.token());
-        signals = new HoldNotifications(client.threads().callbacks(), client.time(), this::deadline);
         log = new HoldLogger(this, client.threads());
+        signals = new HoldNotifications(client.threads().callbacks(), client.time(), this::deadline, log);
         conversion = new LockModeConversion(context, this, handle);
         changes = new HoldChangeSender(client, this);
         context.deadlocks().held(handle.actor(), this); // before anything can end it

@@ -16,7 +16,7 @@ final class HoldLogger {
     private static final int MOST_WARNINGS_AT_CLOSE = 100;
 
     /** The logger; a name that programs set levels for. */
-    static final String LOGGER = "io.locker.holds";
+    private static final String LOGGER = "io.locker.holds";
 
     private final ClientHold hold;
     private final ClientThreads threads;
@@ -86,6 +86,11 @@ final class HoldLogger {
         } else if (waiterWritten.compareAndSet(false, true)) {
             write("A thread waits long for a lock that its own process holds.", " waiting=" + waiting.getName());
         }
+    }
+
+    void callbackFailed(RuntimeException why) {
+        String entry = "A callback of a hold failed. " + hold.fields();
+        threads.log(() -> LazyLogger.LOG.log(Level.WARNING, entry, why));
     }
 
     /** Who took it, as a field for a message; empty for a thread without a name. */

@@ -3,7 +3,6 @@ package io.locker.hold;
 import io.locker.api.DurationText;
 import io.locker.api.Loss;
 import io.locker.spi.TimeSource;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +19,7 @@ final class HoldNotifications {
     private final Executor callbacks;
     private final TimeSource time;
     private final LongSupplier deadline;
+    private final HoldLogger log;
     private final CompletableFuture<Loss> lost = new CompletableFuture<>();
     private final ReentrantLock guard = new ReentrantLock();
     private final List<ExpiryWarning> dangers = new ArrayList<>();
@@ -27,7 +27,8 @@ final class HoldNotifications {
     private boolean contended;
     private boolean over;
 
-    HoldNotifications(Executor callbacks, TimeSource time, LongSupplier deadline) {
+    HoldNotifications(Executor callbacks, TimeSource time, LongSupplier deadline, HoldLogger log) {
+        this.log = log;
         this.callbacks = callbacks;
         this.time = time;
         this.deadline = deadline;
@@ -121,7 +122,7 @@ final class HoldNotifications {
             try {
                 act.run();
             } catch (RuntimeException e) {
-                System.getLogger(HoldLogger.LOGGER).log(Level.WARNING, "A callback of a hold failed.", e);
+                log.callbackFailed(e);
             }
         });
     }

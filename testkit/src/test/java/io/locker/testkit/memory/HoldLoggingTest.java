@@ -99,6 +99,19 @@ class HoldLoggingTest {
     }
 
     @Test
+    void aCallbackThatThrowsIsLoggedWithItsLock() throws Exception {
+        try (Hold hold = lock.acquire()) {
+            hold.onDanger(Duration.ofHours(1), () -> {
+                throw new IllegalStateException("a fault of the program");
+            });
+
+            assertThat(lines.awaitOne())
+                    .startsWith("A callback of a hold failed.")
+                    .contains("token=" + hold.token());
+        }
+    }
+
+    @Test
     void aHoldThatOutlivesItsClientIsLoggedBeforeTheProcessCanEnd() throws Exception {
         Hold hold = lock.acquire();
 
