@@ -8,6 +8,7 @@ import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.driver.BackendAdapter;
 import io.locker.driver.ClaimHandle;
+import io.locker.driver.LockInfoFactory;
 import io.locker.driver.SessionDriver;
 import io.locker.hold.ClientHold;
 import io.locker.hold.HoldTerms;
@@ -47,7 +48,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         ClaimId id = new ClaimId(session.id(), session.nextClaim());
         ClaimOrigin origin = new ClaimOrigin(client.holder(), purpose, "");
         Claim claim = new Claim(id, Demand.exclusive(), origin, work, List.of());
-        SentClaim sent = new SentClaim(name);
+        SentClaim sent = new SentClaim(name, claim);
         LockOperation operation = new LockOperation.Acquire(claim, LockOperation.WaitMode.QUEUE);
         ClaimHandle handle = adapter.want(name, session, operation, sent::onUpdate);
         sent.handle = handle;
@@ -83,12 +84,15 @@ final class ClientWorkClaimSender implements WorkClaimSender {
     /** A claim that was sent, and what is heard of it. */
     private final class SentClaim implements WorkClaim {
         private final LockName name;
+        private final Claim claim;
         private final CompletableFuture<ClaimOutcome> outcome = new CompletableFuture<>();
         private volatile @Nullable ClaimHandle handle;
+        private volatile @Nullable ClientHold held;
         private volatile boolean wasQueued;
 
-        SentClaim(LockName name) {
+        SentClaim(LockName name, Claim claim) {
             this.name = name;
+            this.claim = claim;
         }
 
         /** Under the guard of the lock client: only notes what has happened. */
@@ -115,6 +119,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
                 fail(LockClient.closedMeanwhile(name));
                 hold.lose(Loss.Reason.CLOSED, "");
             } else if (hold.isValid()) {
+                held = hold;
                 outcome.complete(new ClaimOutcome.Granted(new HeldTurn(from, hold)));
             } else {
                 fail(hold.tooLate());
@@ -140,7 +145,9 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         @Override
         public LockInfo seen() {
             ClaimHandle sent = Objects.requireNonNull(handle);
-            return sent.driver().others(sent);
+            LockInfo others = sent.driver().others(sent);
+            ClientHold own = held;
+            return own != null && own.isValid() ? LockInfoFactory.with(claim, own.token(), others) : others;
         }
     }
 

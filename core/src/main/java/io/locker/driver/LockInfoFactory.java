@@ -55,6 +55,12 @@ public final class LockInfoFactory {
         return of(new Views(lock, lock, now), grant -> !grant.claim().id().equals(own));
     }
 
+    /** The lock with the own claim as its only holder, where the others were seen without it. */
+    public static LockInfo with(Claim own, FencingToken token, LockInfo others) {
+        Holder holder = holder(own, new GrantInfo(token, Optional.empty(), false));
+        return new LockInfo(others.name(), others.limit(), List.of(holder), others.waiters(), others.value());
+    }
+
     private record Views(LockView written, LockView coming, long now) {}
 
     private static LockInfo of(Views views, Predicate<Grant> shown) {

@@ -8,6 +8,7 @@ import io.locker.api.MergePoint;
 import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
 import io.locker.merging.InFlightComputations.Flight;
+import io.locker.merging.ResultWaiter.TimeLimit;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.Map;
@@ -86,11 +87,11 @@ public final class MergePointRegistry {
         long limit = nanos(longest);
         Added added = add(name, text, work, longest != null);
         Submission submission = added.submission;
-        if (longest != null) {
-            endWith(submission.answer(), limit, () -> added.queue.expire(submission));
-        }
+        TimeLimit timeLimit =
+                longest == null ? null : timeLimit(submission.answer(), limit, () -> added.queue.expire(submission));
         begin(added.queue, new Place(work.kind(), name));
-        return new ResultWaiter(name, submission.answer(), () -> added.queue.giveUp(submission), claims.callbacks());
+        return new ResultWaiter(
+                name, submission.answer(), timeLimit, () -> added.queue.giveUp(submission), claims.callbacks());
     }
 
     /** Waits for the computation that this process awaits, or has one claimed for. */
@@ -101,15 +102,9 @@ public final class MergePointRegistry {
         MergeQueue queue = flight.operation().queue();
         CompletableFuture<OperationOutcome> answer =
                 flight.operation().submission().answer().copy();
-        if (longest != null) {
-            endWith(
-                    answer,
-                    limit,
-                    () -> answer.completeExceptionally(new LockTimeoutException(
-                            queue.seen(),
-                            "awaited=the result of a computation"
-                                    + (queue.isWorking() ? " worker=this process" : ""))));
-        }
+        TimeLimit timeLimit = longest == null
+                ? null
+                : timeLimit(answer, limit, () -> answer.completeExceptionally(flightTimeout(queue)));
         AtomicBoolean left = new AtomicBoolean();
         Runnable leave = () -> {
             if (left.compareAndSet(false, true)) {
@@ -118,7 +113,13 @@ public final class MergePointRegistry {
         };
         CompletableFuture<?> unused = answer.whenComplete((outcome, failure) -> leave.run());
         begin(queue, new Place(work.kind(), name));
-        return new ResultWaiter(name, answer, leave, claims.callbacks());
+        return new ResultWaiter(name, answer, timeLimit, leave, claims.callbacks());
+    }
+
+    private static LockTimeoutException flightTimeout(MergeQueue queue) {
+        return new LockTimeoutException(
+                queue.seen(),
+                "awaited=the result of a computation" + (queue.isWorking() ? " worker=this process" : ""));
     }
 
     /**
@@ -189,9 +190,14 @@ public final class MergePointRegistry {
         }
     }
 
-    private void endWith(CompletableFuture<OperationOutcome> answer, long nanos, Runnable expire) {
+    private TimeLimit timeLimit(CompletableFuture<OperationOutcome> answer, long nanos, Runnable expire) {
         TimeSource time = claims.time();
-        TimeSource.Timer timer = time.at(time.nanos() + nanos, expire);
-        CompletableFuture<?> unused = answer.whenComplete((outcome, failure) -> timer.cancel());
+        CompletableFuture<Boolean> over = new CompletableFuture<>();
+        TimeSource.Timer timer = time.at(time.nanos() + nanos, () -> over.complete(true));
+        CompletableFuture<?> unused = answer.whenComplete((outcome, failure) -> {
+            timer.cancel();
+            over.complete(true);
+        });
+        return new TimeLimit(over, expire);
     }
 }

@@ -374,13 +374,13 @@ final class MergeQueue {
         }
     }
 
-    /** Who else was at the lock when this client saw it last. */
+    /** Who was at the lock when this client saw it last. May ask the backend. */
     LockInfo seen() {
         WorkClaim claim = current();
         return claim == null ? new LockInfo(name, 0, List.of(), List.of(), Optional.empty()) : claim.seen();
     }
 
-    /** Whether the worker runs in this client. Its hold does not show in {@link #seen()}, which has only the others. */
+    /** Whether the worker runs in this client. */
     boolean isWorking() {
         return workerThread != null;
     }

@@ -7,20 +7,39 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One caller that waits for what comes of an operation.
  *
  * @param name the name of the merge point
  * @param answer completes on a thread that others need
+ * @param timeLimit how long {@link #await} waits; null for no limit
  * @param leave says that this caller waits no more
  * @param callbacks where a program's stages run
  */
-record ResultWaiter(LockName name, CompletableFuture<OperationOutcome> answer, Runnable leave, Executor callbacks) {
+record ResultWaiter(
+        LockName name,
+        CompletableFuture<OperationOutcome> answer,
+        @Nullable TimeLimit timeLimit,
+        Runnable leave,
+        Executor callbacks) {
+
+    /**
+     * The end of a caller's time.
+     *
+     * @param over completes when the answer is there or the time is up
+     * @param expire completes the answer with a failure. It may ask the backend who is in the way, so it runs on the
+     *     caller's thread: the timer's thread serves the heartbeats of all clients
+     */
+    record TimeLimit(CompletableFuture<Boolean> over, Runnable expire) {}
 
     /** Waits for the result; an interrupt ends the waiting. */
     String await() throws InterruptedException {
         try {
+            if (timeLimit != null && timeLimit.over().get() && !answer.isDone()) {
+                timeLimit.expire().run();
+            }
             return result(answer.get());
         } catch (InterruptedException e) {
             leave.run();

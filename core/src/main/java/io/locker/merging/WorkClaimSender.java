@@ -71,7 +71,7 @@ public interface WorkClaimSender {
         void withdraw();
 
         /**
-         * Returns who else was at the lock when it was seen last.
+         * Returns who was at the lock when it was seen last, with the hold of this claim. A service is asked.
          *
          * @return what was seen
          */

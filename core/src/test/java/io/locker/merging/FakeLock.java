@@ -42,6 +42,9 @@ final class FakeLock {
     /** Results reach the lock only once this is complete. */
     volatile CompletableFuture<Boolean> resultsMayArrive = CompletableFuture.completedFuture(true);
 
+    /** The threads that asked who is at the lock. */
+    final List<Thread> inspectors = new CopyOnWriteArrayList<>();
+
     private @Nullable FakeClaim holder;
 
     MergePointRegistry client(String name) {
@@ -121,6 +124,7 @@ final class FakeLock {
 
         @Override
         public LockInfo seen() {
+            inspectors.add(Thread.currentThread());
             return new LockInfo(NAME, 0, List.of(), List.of(), Optional.empty());
         }
 

@@ -291,7 +291,9 @@ class MergePointTest {
         CompletableFuture<Integer> first = point.submitAsync(1);
         shop.awaitBatch();
 
-        assertThatThrownBy(() -> point.submit(2, Duration.ofMillis(20))).isInstanceOf(LockTimeoutException.class);
+        assertThatThrownBy(() -> point.submit(2, Duration.ofMillis(20)))
+                .isInstanceOf(LockTimeoutException.class)
+                .hasMessageEndingWith("worker=this process");
         VirtualTime time = new VirtualTime();
         MergePoint<Integer, Integer> other = point(lock.client("b", time), shop);
         FutureTask<Integer> sent = new FutureTask<>(() -> other.submit(3, Duration.ofSeconds(1)));
@@ -303,6 +305,20 @@ class MergePointTest {
         shop.mayBegin.release(10);
         get(first);
         assertThat(shop.sum()).isEqualTo(1);
+    }
+
+    @Test
+    void aTimeoutAsksTheBackendOnTheCallersThreadAndNotOnThatOfTheHeartbeats() throws Exception {
+        Shop shop = new Shop();
+        MergePoint<Integer, Integer> point = point(lock.client("a"), shop);
+        CompletableFuture<Integer> first = point.submitAsync(1);
+        shop.awaitBatch();
+
+        assertThatThrownBy(() -> point.submit(2, Duration.ofMillis(1))).isInstanceOf(LockTimeoutException.class);
+
+        assertThat(lock.inspectors).containsExactly(Thread.currentThread());
+        shop.mayBegin.release();
+        get(first);
     }
 
     @Test

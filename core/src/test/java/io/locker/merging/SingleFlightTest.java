@@ -123,6 +123,7 @@ class SingleFlightTest {
         assertThatThrownBy(() -> flight(client).get(this::compute, Duration.ofMillis(20)))
                 .isInstanceOf(LockTimeoutException.class)
                 .hasMessageEndingWith("worker=this process");
+        assertThat(lock.inspectors).as("the timer's thread does no I/O").containsExactly(Thread.currentThread());
         mayEnd.countDown();
         assertThat(patient.get(20, TimeUnit.SECONDS)).isEqualTo("result 1");
     }

@@ -3,8 +3,10 @@ package io.locker.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.api.FencingToken;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockName;
+import io.locker.api.LockTimeoutException;
 import io.locker.api.MergeBatch;
 import io.locker.api.MergeOptions;
 import io.locker.api.MergePoint;
@@ -240,6 +242,29 @@ abstract class MergeContract extends ContractPart {
         for (int i = 0; i < texts.size(); i++) {
             assertThat(Await.get(echoes.get(i))).isEqualTo(texts.get(i));
         }
+    }
+
+    @Test
+    void aTimeoutNamesTheHoldOfTheOwnWorker() throws Exception {
+        Hesitant holder = new Hesitant(1);
+        Client client = fixture().client("a");
+        MergePoint<Integer, Integer> point = point(client, holder);
+        CompletableFuture<Integer> first = point.submitAsync(1);
+        holder.awaitApplied(1);
+        FencingToken token = client.locker()
+                .lock(fixture().name())
+                .inspect()
+                .holders()
+                .get(0)
+                .token();
+
+        assertThatThrownBy(() -> point.submit(2, Duration.ofMillis(1)))
+                .isInstanceOf(LockTimeoutException.class)
+                .hasMessageContaining("token=" + token)
+                .hasMessageNotContaining("holder=none");
+
+        holder.goOn(1);
+        assertThat(Await.get(first)).isEqualTo(1);
     }
 
     @Test
