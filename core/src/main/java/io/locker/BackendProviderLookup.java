@@ -30,6 +30,8 @@ final class BackendProviderLookup {
     private static final String DEPENDENCY_HINT = " hint=add the backend's dependency;"
             + " if it is packed into one jar with others, merge their META-INF/services";
 
+    private static final String SCHEME_HINT = " hint=put the scheme before the host, as in redis://host:6379";
+
     private BackendProviderLookup() {}
 
     static BackendProvider forScheme(BackendUri uri) {
@@ -46,7 +48,8 @@ final class BackendProviderLookup {
             }
             known.addAll(provider.schemes());
         }
-        String nearest = NearestName.hint(uri.scheme(), known);
+        boolean isHostAndPort = uri.rest().matches("[0-9]{1,5}(/.*)?");
+        String nearest = isHostAndPort ? SCHEME_HINT : NearestName.hint(uri.scheme(), known);
         throw new IllegalArgumentException("No backend on the class path knows this scheme. scheme=" + uri.scheme()
                 + " known=" + known + (nearest.isEmpty() ? DEPENDENCY_HINT : nearest));
     }

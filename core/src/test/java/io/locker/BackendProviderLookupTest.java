@@ -63,4 +63,9 @@ final class BackendProviderLookupTest {
         assertThatThrownBy(() -> Locker.open("memroy:")).hasMessageEndingWith("] nearest=memory");
         assertThatThrownBy(() -> Locker.open("absent:")).hasMessageContaining("] hint=add the backend's dependency");
     }
+
+    @Test
+    void aHostWithoutASchemeIsToldToHaveOne() {
+        assertThatThrownBy(() -> Locker.open("localhost:6379")).hasMessageContaining("] hint=put the scheme before");
+    }
 }

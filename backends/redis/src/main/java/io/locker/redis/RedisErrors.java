@@ -68,6 +68,8 @@ final class RedisErrors {
                 "NOAUTH",
                 "Redis asks for a password; put it into the address, as in redis://:PASSWORD@host.");
         refused(meanings, "WRONGPASS", "Redis does not know this user, or the password is wrong.");
+        refused(meanings, "ERR DB index", "Redis has no database of this number; correct the path of the address.");
+        refused(meanings, "ERR AUTH <password> called without", "Redis has no password; take it out of the address.");
         refused(meanings, "DENIED", "Redis takes no connections from other machines (protected-mode).");
         refused(
                 meanings,

@@ -102,12 +102,16 @@ final class RedisOpeningTest extends RedisFaultTestBase {
 
     @Test
     void aPasswordForAServerWithoutOneIsNoSecretEither() {
-        nothingChanged(() -> open(":geheim")).message().doesNotContain("geheim");
+        nothingChanged(() -> open(":geheim"))
+                .message()
+                .contains("Redis has no password;")
+                .doesNotContain("geheim");
     }
 
     @Test
     void aDatabaseThatDoesNotExistIsRefused() {
-        nothingChanged(() -> RedisTestStore.open(server().url() + "/99", LONG)).hasMessageContaining("DB index");
+        nothingChanged(() -> RedisTestStore.open(server().url() + "/99", LONG))
+                .hasMessageContaining("no database of this number");
     }
 
     @Test

@@ -74,6 +74,9 @@ public final class LockerCommand implements Callable<Integer> {
                 ? unknown.getUnmatched()
                 : command.getUnmatchedArguments();
         String word = unmatched.isEmpty() ? "" : ArgumentRedactor.withoutValue(unmatched.get(0));
+        if (word.startsWith("-") && isOptionOfASubcommand(command, word)) {
+            return "An option comes after its command, as in: " + name + " COMMAND " + word + ". option=" + word + help;
+        }
         if (word.startsWith("-")) {
             return name + " does not know this option. option=" + word
                     + NearestName.hint(
@@ -86,6 +89,11 @@ public final class LockerCommand implements Callable<Integer> {
             return name + " does not know this command. command=" + word + NearestName.hint(word, known) + help;
         }
         return String.valueOf(failure.getMessage()).replace('\n', ' ') + help;
+    }
+
+    private static boolean isOptionOfASubcommand(CommandLine command, String option) {
+        return visibleSubcommands(command).stream()
+                .anyMatch(one -> one.getCommandSpec().optionsMap().containsKey(option));
     }
 
     /** Returns the subcommands that the help lists. */

@@ -44,6 +44,8 @@ final class ExitCodeTest extends CommandTest {
         @CsvSource(delimiter = '|', textBlock = """
                 run                               | 64  | locker run needs the name of a lock.
                 run --wait soon a -- true         | 64  | A duration is a number of seconds, or such as
+                run --wait backup -- true         | 64  | A duration is a number of seconds, or such as
+                --at file: ls                     | 64  | An option comes after its command, as in: locker COMMAND --at.
                 run ' ' -- true                   | 64  | A lock name must not be blank.
                 run '' -- true                    | 64  | A lock name must not be empty.
                 run a -- no-such-command-anywhere | 127 | The command was not found.
