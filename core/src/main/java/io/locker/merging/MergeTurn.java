@@ -92,6 +92,8 @@ final class MergeTurn {
             int rounds = work.isFlight() ? 1 : ROUNDS;
             for (round = 0; round < rounds && goesOn(); round++) {
                 List<EncodedOperation> due = gather(work);
+                // An earlier caller's worker may use what that caller has closed by now.
+                work = own.isEmpty() ? work : own.keySet().iterator().next().work();
                 if (due.isEmpty() && others.isEmpty() && own.isEmpty()) {
                     break;
                 }

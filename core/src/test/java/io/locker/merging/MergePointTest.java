@@ -59,6 +59,21 @@ class MergePointTest {
     }
 
     @Test
+    void aLaterBatchOfTheTurnGoesToTheWorkerOfItsOwnFirstCaller() throws Exception {
+        MergePointRegistry client = lock.client("a");
+        Shop earlier = new Shop();
+        CompletableFuture<Integer> first = point(client, earlier).submitAsync(1);
+        earlier.awaitBatch();
+        Shop later = Shop.open();
+        CompletableFuture<Integer> second = point(client, later).submitAsync(10);
+        earlier.mayBegin.release(2);
+
+        assertThat(get(first)).isEqualTo(1);
+        assertThat(get(second)).isEqualTo(10);
+        assertThat(lock.works).hasSize(1);
+    }
+
+    @Test
     void whoHasTheTurnDoesTheWorkOfOthers() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);
