@@ -12,8 +12,8 @@ import java.util.List;
 public interface MergeBatch<O, R> {
 
     /**
-     * Returns the hold of the lock that has the name of the merge point. Its token is for the guard of the resource. It
-     * is released by whoever called the worker.
+     * Returns the hold of the lock that has the name of the merge point. Its token is for the guard of the resource.
+     * Locker releases it when the turn ends; a release by the worker does nothing.
      *
      * @return the hold
      */

@@ -22,6 +22,7 @@ import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Demand;
+import io.locker.views.BorrowedHold;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -156,16 +157,18 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         private final ClaimHandle handle;
         private final ClientHold hold;
         private final Hold owned;
+        private final Hold borrowed;
 
         HeldTurn(ClaimHandle handle, ClientHold hold) {
             this.handle = handle;
             this.hold = hold;
             owned = LeakDetectingHold.of(hold);
+            borrowed = BorrowedHold.ofWorker(owned);
         }
 
         @Override
         public Hold hold() {
-            return owned;
+            return borrowed;
         }
 
         @Override

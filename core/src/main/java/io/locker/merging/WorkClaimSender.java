@@ -108,7 +108,7 @@ public interface WorkClaimSender {
     interface Turn {
 
         /**
-         * Returns the hold.
+         * Returns the hold, for the worker. Only {@link #release()} releases it.
          *
          * @return the hold
          */

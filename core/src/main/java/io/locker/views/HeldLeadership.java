@@ -169,7 +169,7 @@ final class HeldLeadership implements Leadership {
 
     @Override
     public Hold hold() {
-        return new ResignOnReleaseHold(hold, this);
+        return BorrowedHold.ofLeader(hold, this);
     }
 
     @Override

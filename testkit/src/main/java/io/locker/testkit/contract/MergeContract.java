@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.FencingToken;
+import io.locker.api.Hold;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
@@ -265,6 +266,19 @@ abstract class MergeContract extends ContractPart {
 
         holder.goOn(1);
         assertThat(Await.get(first)).isEqualTo(1);
+    }
+
+    @Test
+    void aWorkerThatClosesItsHoldAppliesEachOperationOnce() throws Exception {
+        MergePoint<Integer, Integer> point = point(fixture().client("a"), batch -> {
+            try (Hold hold = batch.hold()) {
+                hold.check();
+                sum.apply(batch);
+            }
+        });
+
+        assertThat(Await.get(point.submitAsync(1))).isEqualTo(1);
+        assertThat(sum.repeated()).isEmpty();
     }
 
     @Test

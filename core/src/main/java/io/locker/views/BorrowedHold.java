@@ -13,12 +13,36 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The hold of a leader as its body sees it: it can be looked at, and given up by resigning. */
-record ResignOnReleaseHold(Hold hold, Leadership leadership) implements Hold {
+/** A hold that Locker owns and shows to the program's code. Locker releases it after that code has returned. */
+public final class BorrowedHold implements Hold {
+    private final Hold hold;
+    private final Runnable beforeChange;
+    private final Runnable onRelease;
 
-    private IllegalStateException refused() {
-        return new IllegalStateException(
-                "The hold of a leader belongs to its election. name=" + name() + " token=" + token());
+    private BorrowedHold(Hold hold, Runnable beforeChange, Runnable onRelease) {
+        this.hold = hold;
+        this.beforeChange = beforeChange;
+        this.onRelease = onRelease;
+    }
+
+    /** For the body of a leader. It cannot change the hold, and a release resigns. */
+    static Hold ofLeader(Hold hold, Leadership leadership) {
+        Runnable refuse = () -> {
+            throw new IllegalStateException(
+                    "The hold of a leader belongs to its election. name=" + hold.name() + " token=" + hold.token());
+        };
+        return new BorrowedHold(hold, refuse, leadership::resign);
+    }
+
+    /**
+     * Returns the hold for the worker of a merge point. A release does nothing: a batch counts only if the hold
+     * outlasts it, so the same operations would come again without end.
+     *
+     * @param hold the hold of the turn
+     * @return what the worker sees
+     */
+    public static Hold ofWorker(Hold hold) {
+        return new BorrowedHold(hold, () -> {}, () -> {});
     }
 
     @Override
@@ -73,7 +97,8 @@ record ResignOnReleaseHold(Hold hold, Leadership leadership) implements Hold {
 
     @Override
     public void attach(String text, Duration keepFor) {
-        throw refused();
+        beforeChange.run();
+        hold.attach(text, keepFor);
     }
 
     @Override
@@ -82,25 +107,27 @@ record ResignOnReleaseHold(Hold hold, Leadership leadership) implements Hold {
     }
 
     @Override
-    public Hold upgrade(AcquireOptions options) {
-        throw refused();
+    public Hold upgrade(AcquireOptions options) throws InterruptedException {
+        beforeChange.run();
+        return hold.upgrade(options);
     }
 
     @Override
     public Optional<Hold> tryUpgrade() {
-        throw refused();
+        beforeChange.run();
+        return hold.tryUpgrade();
     }
 
     @Override
     public Hold downgrade(LockMode mode) {
-        throw refused();
+        beforeChange.run();
+        return hold.downgrade(mode);
     }
 
-    /** Resigns: the lock is released when the body has ended. */
     @Override
     public Release release() {
         boolean held = hold.isValid();
-        leadership.resign();
+        onRelease.run();
         return held ? Release.RELEASED : Release.ALREADY_LOST;
     }
 
@@ -111,6 +138,11 @@ record ResignOnReleaseHold(Hold hold, Leadership leadership) implements Hold {
 
     @Override
     public void close() {
-        leadership.resign();
+        onRelease.run();
+    }
+
+    @Override
+    public String toString() {
+        return hold.toString();
     }
 }
