@@ -16,10 +16,12 @@ final class LockChanges {
     /**
      * Compares with the look before.
      *
-     * @param seen the locks that are not idle now
+     * @param listed the locks that were listed. One may have become idle before it was inspected
      * @return those that changed, as they are now
      */
-    List<LockInfo> since(Map<String, LockInfo> seen) {
+    List<LockInfo> since(Map<String, LockInfo> listed) {
+        Map<String, LockInfo> seen = new LinkedHashMap<>(listed);
+        seen.values().removeIf(LockChanges::isIdle);
         List<LockInfo> changed = new ArrayList<>();
         for (String gone : List.copyOf(last.keySet())) {
             if (!seen.containsKey(gone)) {
@@ -34,6 +36,12 @@ final class LockChanges {
             }
         });
         return changed;
+    }
+
+    private static boolean isIdle(LockInfo info) {
+        return info.holders().isEmpty()
+                && info.waiters().isEmpty()
+                && info.value().isEmpty();
     }
 
     private static String withoutAges(LockInfo info) {
