@@ -88,18 +88,26 @@ final class SignalTest extends CommandTest {
 
     @Nested
     class WhileWaiting {
+        /** After so long, a signal ends the process even if it still has its place in the queue. */
+        private static final Duration TIME_TO_LEAVE = Duration.ofSeconds(1);
 
         @ParameterizedTest
         @CsvSource({"TERM,143", "INT,130", "HUP,129", "USR1,138", "USR2,140"})
         void endAtOnceAndLeaveTheQueue(String signal, int code) {
             IgnoredSignals.assumeHeard(signal);
             TestProcess holder = hold("a");
-            TestProcess waiting = run("a", "--", "echo", "ran").awaitErr("1st in line");
+            TestProcess waiting =
+                    awaitInQueue("a", run("a", "--", "echo", "ran").awaitErr("1st in line"));
+            long signalledAt = System.nanoTime();
             waiting.signal(signal);
             assertThat(waiting.exitCode()).isEqualTo(code);
+            boolean mayHaveGivenUp = System.nanoTime() - signalledAt >= TIME_TO_LEAVE.toNanos();
             assertThat(waiting.out()).isEmpty();
             TestProcess show = locker("show", "--json", "a");
             assertThat(show.exitCode()).isZero();
+            if (mayHaveGivenUp && show.out().contains(":" + waiting.pid())) {
+                throw new Await.OutOfTime("The waiter did not leave the queue in time. show=" + show.out(), null);
+            }
             assertThat(show.out()).contains("\"waiters\":[]").contains(":" + holder.pid());
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.locker.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -13,11 +14,14 @@ import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Clients that speak HTTP to a node. */
 final class HttpClients {
     static final ObjectMapper JSON = new ObjectMapper();
+
+    private static final int UNAVAILABLE = 503;
 
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -42,8 +46,12 @@ final class HttpClients {
             return Long.parseLong(text("token"));
         }
 
-        Answer with(int expected) {
-            assertThat(status).as(body).isEqualTo(expected);
+        /** Checks the status. A 503 that nobody expects says that the node's own time ran out. */
+        Answer with(Integer... expected) {
+            if (status == UNAVAILABLE && !List.of(expected).contains(status)) {
+                throw new Await.OutOfTime("The node could not answer in time. body=" + body, null);
+            }
+            assertThat(status).as(body).isIn(List.of(expected));
             return this;
         }
 

@@ -78,8 +78,7 @@ class HttpHammerTest {
             }
             Answer held = null;
             for (CompletableFuture<Answer> copy : copies) {
-                Answer answer = copy.join();
-                assertThat(answer.status()).as(answer.body()).isIn(200, 409);
+                Answer answer = copy.join().with(200, 409);
                 held = answer.status() == 200 ? answer : held;
             }
             if (held != null) {

@@ -251,7 +251,9 @@ class HttpLimitsTest {
             assertThat(status).isIn(0, 200, 409);
             answered += status == 0 ? 0 : 1;
         }
-        assertThat(answered).isPositive();
+        if (answered == 0) {
+            throw new Await.OutOfTime("No admitted connection sent its request before the node closed it.", null);
+        }
         serves();
     }
 

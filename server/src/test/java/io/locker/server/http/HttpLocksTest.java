@@ -60,11 +60,11 @@ class HttpLocksTest {
     }
 
     private int waiting() {
-        return client.get("/v1/locks/" + name).json().path("waiting").asInt();
+        return client.get("/v1/locks/" + name).with(200).json().path("waiting").asInt();
     }
 
     private boolean isFree() {
-        return client.get("/v1/locks/" + name).json().path("free").asBoolean();
+        return client.get("/v1/locks/" + name).with(200).json().path("free").asBoolean();
     }
 
     @Nested

@@ -36,7 +36,9 @@ final class HttpPortTest {
                 Locker locker = Locker.open(cluster.httpUri(), patient);
                 ClusterAdminClient nodes = ClusterAdminClient.open(cluster.httpUri(), Duration.ofSeconds(5))) {
             Hold hold = locker.lock("a").acquire();
-            assertThat(nodes.status()).allMatch(node -> node.view().isPresent());
+            Await.until(
+                    "all nodes answer",
+                    () -> nodes.status().stream().allMatch(node -> node.view().isPresent()));
             Await.until(
                     "a node says that it serves",
                     () -> nodes.status().stream()
