@@ -185,9 +185,13 @@ final class AcquireAttempt {
         LockOperation operation =
                 new LockOperation.Acquire(claim, looksOnce ? LockOperation.WaitMode.TRY : waitModeOfClaim());
         ClaimHandle sent = adapter.want(what.name(), session, operation, this::onUpdate);
+        boolean isFirst = handle == null;
         handle = sent;
         if (cancelled || (expired && !looksOnce)) {
             sent.driver().withdrawUnlessAnswered(sent, !cancelled);
+        }
+        if (isFirst && expired) {
+            giveUpIfUnanswered(sent); // the timer found no claim to watch
         }
         sent.driver()
                 .drive(() ->
@@ -366,10 +370,14 @@ final class AcquireAttempt {
         ClaimHandle sent = handle;
         if (sent != null && !sent.isAnswered() && sent.queuePosition() == null) {
             sent.driver().withdrawUnlessAnswered(sent, true);
-            client.time().at(client.time().nanos() + client.requestTimeout().toNanos(), () -> giveUp(sent));
+            giveUpIfUnanswered(sent);
         } else if ((sent != null && !sent.isGranted()) || reaching.hasFailed()) {
             leave(() -> reaching.end(done));
         }
+    }
+
+    private void giveUpIfUnanswered(ClaimHandle sent) {
+        client.time().at(client.time().nanos() + client.requestTimeout().toNanos(), () -> giveUp(sent));
     }
 
     /** The backend has said nothing within a whole request timeout. */
