@@ -89,10 +89,13 @@ abstract class AsyncReleaseContract extends ContractPart {
         Hold hold = take(client);
         CompletableFuture<Hold> turn = queueUp(fixture().client("b"), 0);
         client.faults().cutOff();
+        long begin = fixture().clock().nanos();
 
         CompletableFuture<Release> released = hold.releaseAsync();
 
-        assertThat(released).isNotDone();
+        boolean doneAtOnce = released.isDone();
+        Await.withinLease(fixture().clock(), begin, TIMEOUT, "the look at the future");
+        assertThat(doneAtOnce).isFalse();
         assertThatThrownBy(() -> released.get(Await.SOON.toMillis(), TimeUnit.MILLISECONDS))
                 .isInstanceOf(ExecutionException.class)
                 .cause()

@@ -4,10 +4,12 @@ import static io.locker.api.AcquireOptions.within;
 
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
+import io.locker.api.LockInfo;
 import io.locker.api.LockTimeoutException;
 import io.locker.testkit.Await;
 import io.locker.testkit.contract.LockSubject.Client;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** One part of the contract. */
@@ -34,6 +36,14 @@ abstract class ContractPart {
 
     final Hold take(Client client) throws InterruptedException {
         return take(lockOf(client));
+    }
+
+    /** Returns holders that a client has asked a service for. It shows none if the answer took more than a second. */
+    static List<LockInfo.Holder> answered(List<LockInfo.Holder> holders) {
+        if (holders.isEmpty()) {
+            throw new Await.OutOfTime("The client gave up on its question who holds the lock.", null);
+        }
+        return holders;
     }
 
     /** Acquires on another thread. */

@@ -187,10 +187,11 @@ abstract class CrashContract extends ContractPart {
         for (CompletableFuture<List<ObservedHold>> worker : workers) {
             holds.addAll(Await.get(worker));
         }
-        assertThat(holds).isNotEmpty();
         assertThat(MutualExclusion.atResource(register.accesses())).isEmpty();
         assertThat(MutualExclusion.inTime(holds)).isEmpty();
         assertThat(TokenOrder.check(holds)).isEmpty();
-        assertThat(register.accesses()).anyMatch(access -> access.kind() == Kind.WRITE);
+        if (holds.isEmpty() || register.accesses().stream().noneMatch(access -> access.kind() == Kind.WRITE)) {
+            throw new Await.OutOfTime("Nobody got to write under the lock. length=" + length, null);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.locker.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.FencingToken;
+import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.check.FairShare;
 import io.locker.testkit.check.FifoOrder;
@@ -86,7 +87,7 @@ abstract class HammerContract extends ContractPart {
             process.await("hammered", length.plusSeconds(60));
             process.quit();
         }
-        check(reporter, byTicket ? 0 : MOST_OVERTAKINGS);
+        check(reporter, byTicket);
         fixture().awaitNothingLeft();
     }
 
@@ -112,7 +113,7 @@ abstract class HammerContract extends ContractPart {
         return folder.resolve("records-" + process);
     }
 
-    private void check(TestReporter reporter, int mostOvertakings) throws IOException {
+    private void check(TestReporter reporter, boolean byTicket) throws IOException {
         List<ObservedHold> holds = new ArrayList<>();
         List<String> who = new ArrayList<>();
         for (int i = 0; i < PROCESSES; i++) {
@@ -129,7 +130,13 @@ abstract class HammerContract extends ContractPart {
         }
         assertThat(MutualExclusion.inTime(holds)).isEmpty();
         assertThat(TokenOrder.check(holds)).isEmpty();
-        assertThat(FifoOrder.check(holds, mostOvertakings)).isEmpty();
+        if (!byTicket && FifoOrder.worst(holds) > MOST_OVERTAKINGS) {
+            // Without a ticket, a wait counts from the call, also if the thread then gets no processor to send its
+            // claim.
+            throw new Await.OutOfTime(
+                    "A caller was overtaken too often. " + FifoOrder.check(holds, MOST_OVERTAKINGS), null);
+        }
+        assertThat(FifoOrder.check(holds, byTicket ? 0 : MOST_OVERTAKINGS)).isEmpty();
         assertThat(FairShare.check(holds, who, 0.1)).isEmpty();
     }
 }

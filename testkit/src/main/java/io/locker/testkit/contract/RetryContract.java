@@ -45,6 +45,11 @@ abstract class RetryContract extends ContractPart {
         }
     }
 
+    private void awaitLateWrites(Client client, Duration delay) {
+        fixture().letPass(delay);
+        Await.until("the late writes are carried out", () -> !client.faults().hasLateWrites());
+    }
+
     private void assertFreeForGood(Client observer) throws InterruptedException {
         Hold probe = take(observer);
         probe.release();
@@ -136,7 +141,7 @@ abstract class RetryContract extends ContractPart {
             Optional<Hold> hold = tryThroughFault(client);
 
             hold.ifPresent(Hold::close);
-            fixture().letPass(LATE);
+            awaitLateWrites(client, LATE);
             assertFreeForGood(observer);
         }
     }
@@ -152,7 +157,7 @@ abstract class RetryContract extends ContractPart {
 
         assertThatThrownBy(() -> lockOf(client).acquire(within(LATE))).isInstanceOf(LockException.class);
 
-        fixture().letPass(LATE.multipliedBy(2));
+        awaitLateWrites(client, LATE.multipliedBy(2));
         before.release();
         assertFreeForGood(observer);
     }
@@ -409,10 +414,7 @@ abstract class RetryContract extends ContractPart {
                 LockTimeoutException.class, () -> lockOf(client).acquire(within(SHORT)));
 
         client.faults().delayReplies(Duration.ZERO);
-        if (late.seen().holders().isEmpty()) {
-            throw new Await.OutOfTime("The client gave up on its question who holds the lock.", late);
-        }
-        assertThat(late.seen().holders())
+        assertThat(answered(late.seen().holders()))
                 .singleElement()
                 .satisfies(seen -> assertThat(seen.holder()).isEqualTo("a"));
         hold.release();

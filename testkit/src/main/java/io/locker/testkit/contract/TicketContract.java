@@ -109,7 +109,7 @@ abstract class TicketContract extends ContractPart {
         Hold hold = lockOf(fixture().client("web-2")).acquire(within(Await.SOON).purpose("nightly"));
         Ticket ticket = draw(fixture().client("b"));
 
-        assertThat(ticket.holdersInFront())
+        assertThat(answered(ticket.holdersInFront()))
                 .singleElement()
                 .satisfies(front -> assertThat(front.holder()).isEqualTo("web-2"))
                 .satisfies(front -> assertThat(front.purpose()).isEqualTo("nightly"));

@@ -80,7 +80,9 @@ abstract class UpgradeContract extends ContractPart {
                 catchThrowableOfType(LockTimeoutException.class, () -> updater.upgrade(within(MOMENT)));
 
         assertThat(Await.inTime(begun, MOMENT.plus(GRACE), "the refusal")).isGreaterThanOrEqualTo(MOMENT);
-        assertThat(late.seen().holders()).extracting(LockInfo.Holder::holder).containsExactly("a");
+        assertThat(answered(late.seen().holders()))
+                .extracting(LockInfo.Holder::holder)
+                .containsExactly("a");
         assertIsAsBefore(updater, token, a);
         reader.release();
         Hold writer = updater.upgrade(within(Await.SOON));

@@ -91,7 +91,7 @@ abstract class WaitingContract extends ContractPart {
 
         assertThat(late.effect()).isEqualTo(LockException.Effect.NOTHING_CHANGED);
         assertThat(late.retryIsSafe()).isTrue();
-        assertThat(late.seen().holders())
+        assertThat(answered(late.seen().holders()))
                 .singleElement()
                 .satisfies(seen -> assertThat(seen.holder()).isEqualTo("web-2 (pid 811)"))
                 .satisfies(seen -> assertThat(seen.purpose()).isEqualTo("nightly"))

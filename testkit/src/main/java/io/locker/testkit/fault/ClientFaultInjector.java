@@ -46,6 +46,15 @@ public interface ClientFaultInjector {
     void delayWrites(int count, Duration by);
 
     /**
+     * Says whether a write that was {@linkplain #delayWrites delayed} is still to be carried out.
+     *
+     * @return false unless overridden
+     */
+    default boolean hasLateWrites() {
+        return false;
+    }
+
+    /**
      * Makes every call take at least this long, after the backend has carried it out.
      *
      * @param by how long; zero for no delay

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -30,6 +31,7 @@ final class FaultyCalls implements ClientFaultInjector {
     private final Condition resumed = lock.newCondition();
     private final List<Runnable> heldUpWakes = new ArrayList<>();
     private final Map<CallType, Long> calls = new EnumMap<>(CallType.class);
+    private final AtomicInteger lateWrites = new AtomicInteger();
     private boolean cut;
     private boolean paused;
     private boolean dropWakes;
@@ -95,6 +97,7 @@ final class FaultyCalls implements ClientFaultInjector {
     /** Makes a call late, on a thread of its own. */
     void later(Supplier<?> call) {
         long at = PauseFreeTime.INSTANCE.nanos() + writeDelay.toNanos();
+        lateWrites.incrementAndGet();
         Thread thread = new Thread(
                 () -> {
                     parkUntil(at);
@@ -102,6 +105,8 @@ final class FaultyCalls implements ClientFaultInjector {
                         Object unused = call.get();
                     } catch (RuntimeException gone) {
                         // The backend was closed meanwhile: the write is never carried out, which is an outcome too.
+                    } finally {
+                        lateWrites.decrementAndGet();
                     }
                 },
                 "late-write");
@@ -283,6 +288,11 @@ final class FaultyCalls implements ClientFaultInjector {
             writesToDelay = count;
             writeDelay = by;
         });
+    }
+
+    @Override
+    public boolean hasLateWrites() {
+        return lateWrites.get() > 0;
     }
 
     @Override

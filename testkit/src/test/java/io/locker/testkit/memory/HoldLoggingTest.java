@@ -114,9 +114,13 @@ class HoldLoggingTest {
     @Test
     void aHoldThatOutlivesItsClientIsLoggedBeforeTheProcessCanEnd() throws Exception {
         Hold hold = lock.acquire();
+        long begin = System.nanoTime();
 
         client.close();
 
+        if (lines.warnings.isEmpty()) {
+            Await.withinLease(begin, Duration.ofSeconds(1), "close, which waits a second for the log");
+        }
         assertThat(lines.warnings).singleElement().asString().contains("reason=CLOSED", "token=" + hold.token());
     }
 

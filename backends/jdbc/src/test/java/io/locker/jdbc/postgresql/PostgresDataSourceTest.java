@@ -78,7 +78,7 @@ final class PostgresDataSourceTest {
                 Locker locker = Locker.using(options.open(pool, TIMEOUT), PostgresTestSchema.PATIENT);
                 Hold hold = locker.lock("datasource/42").acquire()) {
             assertThat(hold.isValid()).isTrue();
-            assertThat(locker.capabilities().has(Capability.PUSH)).isTrue();
+            PostgresTestSchema.requirePush(locker.capabilities());
         }
     }
 

@@ -244,7 +244,7 @@ final class PostgresFaultTest {
             try (Locker holder = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
                     Locker waiter = Locker.open(
                             proxy.through(testSchema.address("lookAgain=400")), PostgresTestSchema.PATIENT)) {
-                assertThat(waiter.capabilities().has(Capability.PUSH)).isTrue();
+                PostgresTestSchema.requirePush(waiter.capabilities());
                 Hold hold = holder.lock("fault/42").acquire();
                 CompletableFuture<Hold> turn = waiter.lock("fault/42").acquireAsync();
                 Await.until(
@@ -355,7 +355,7 @@ final class PostgresFaultTest {
             try (TestServer pooler = TestServers.own(new PgBouncerLaunchConfig(server.port(), 10, "session"));
                     Locker one = Locker.open(testSchema.addressThrough(pooler, "lookAgain=60000"));
                     Locker two = Locker.open(testSchema.addressThrough(pooler, "lookAgain=60000"))) {
-                assertThat(one.capabilities().has(Capability.PUSH)).isTrue();
+                PostgresTestSchema.requirePush(one.capabilities());
                 Hold hold = one.lock("fault/42").acquire();
                 CompletableFuture<Hold> turn = two.lock("fault/42").acquireAsync();
                 Await.until(

@@ -281,6 +281,7 @@ final class PostgresOpeningTest {
     void whatABackendCanDoIsNoMoreThanItPromises() {
         try (StoreBackend store = testSchema.open();
                 StoreBackend deaf = PostgresTestSchema.open(testSchema.address("listen=false"), TIMEOUT)) {
+            PostgresTestSchema.requirePush(store.capabilities());
             assertThat(store.capabilities().can())
                     .containsExactlyInAnyOrder(
                             Capability.FENCED,

@@ -3,7 +3,6 @@ package io.locker.jdbc.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.locker.spi.Capability;
 import io.locker.spi.StoreBackend;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -26,7 +25,7 @@ final class PostgresPoolReturnTest {
 
             try (StoreBackend store =
                     PostgresOptions.defaults().withSchema(testSchema.schema()).open(pool, Duration.ofMinutes(2))) {
-                assertThat(store.capabilities().has(Capability.PUSH)).isTrue();
+                PostgresTestSchema.requirePush(store.capabilities());
             }
 
             assertThat(processesAndChannels(pool)).containsExactlyInAnyOrderElementsOf(before);

@@ -4,6 +4,8 @@ import io.locker.LockerOptions;
 import io.locker.api.LockName;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.spi.Capabilities;
+import io.locker.spi.Capability;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
@@ -220,6 +222,13 @@ final class PostgresTestSchema implements AutoCloseable {
         @Override
         public void close() throws SQLException {
             connection.close();
+        }
+    }
+
+    /** Requires that a client is woken. One whose probe comes back late on a busy machine decides to poll. */
+    static void requirePush(Capabilities capabilities) {
+        if (!capabilities.has(Capability.PUSH)) {
+            throw new Await.OutOfTime("The client did not hear its own notification in time.", null);
         }
     }
 }
