@@ -13,7 +13,7 @@ public interface MergeBatch<O, R> {
 
     /**
      * Returns the hold of the lock that has the name of the merge point. Its token is for the guard of the resource.
-     * Locker releases it when the turn ends; a release by the worker does nothing.
+     * Locker releases it when the turn ends; a release by the worker does nothing, and a change of mode is refused.
      *
      * @return the hold
      */

@@ -163,7 +163,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
             this.handle = handle;
             this.hold = hold;
             owned = LeakDetectingHold.of(hold);
-            borrowed = BorrowedHold.ofWorker(owned);
+            borrowed = new BorrowedHold(owned, null);
         }
 
         @Override

@@ -92,8 +92,7 @@ final class MergeTurn {
             int rounds = work.isFlight() ? 1 : ROUNDS;
             for (round = 0; round < rounds && goesOn(); round++) {
                 List<EncodedOperation> due = gather(work);
-                // An earlier caller's worker may use what that caller has closed by now.
-                work = own.isEmpty() ? work : own.keySet().iterator().next().work();
+                work = ofFirstCaller(work);
                 if (due.isEmpty() && others.isEmpty() && own.isEmpty()) {
                     break;
                 }
@@ -113,12 +112,20 @@ final class MergeTurn {
         }
     }
 
+    /**
+     * The worker of an own caller that still waits, if there is one: an earlier caller may have closed what its worker
+     * uses.
+     */
+    private MergeWorkerConfig ofFirstCaller(MergeWorkerConfig otherwise) {
+        return own.isEmpty() ? otherwise : own.keySet().iterator().next().work();
+    }
+
     private void serve(List<EncodedOperation> due, MergeWorkerConfig work) {
         int size = work.largestBatch();
         for (int from = 0; from < due.size() && goesOn(); from += size) {
             List<EncodedOperation> batch = new ArrayList<>(due.subList(from, Math.min(due.size(), from + size)));
             long began = TimeSource.system().nanos();
-            new BatchApplier(turn.hold(), work.worker(), () -> late(work)).apply(batch);
+            new BatchApplier(turn.hold(), ofFirstCaller(work).worker(), () -> late(work)).apply(batch);
             lastBatchNanos = TimeSource.system().nanos() - began;
             tell();
         }

@@ -12,37 +12,23 @@ import io.locker.api.Release;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** A hold that Locker owns and shows to the program's code. Locker releases it after that code has returned. */
-public final class BorrowedHold implements Hold {
-    private final Hold hold;
-    private final Runnable beforeChange;
-    private final Runnable onRelease;
+/**
+ * A hold that Locker owns and shows to a leader's body or a merge point's worker. Locker releases it after that code
+ * has returned. A batch counts only if its hold outlasts it, so a worker that could end the hold would get the same
+ * operations again without end.
+ *
+ * @param hold the real hold
+ * @param leadership the lead, which a release resigns; null for a worker, whose release does nothing
+ */
+public record BorrowedHold(Hold hold, @Nullable Leadership leadership) implements Hold {
 
-    private BorrowedHold(Hold hold, Runnable beforeChange, Runnable onRelease) {
-        this.hold = hold;
-        this.beforeChange = beforeChange;
-        this.onRelease = onRelease;
-    }
-
-    /** For the body of a leader. It cannot change the hold, and a release resigns. */
-    static Hold ofLeader(Hold hold, Leadership leadership) {
-        Runnable refuse = () -> {
-            throw new IllegalStateException(
-                    "The hold of a leader belongs to its election. name=" + hold.name() + " token=" + hold.token());
-        };
-        return new BorrowedHold(hold, refuse, leadership::resign);
-    }
-
-    /**
-     * Returns the hold for the worker of a merge point. A release does nothing: a batch counts only if the hold
-     * outlasts it, so the same operations would come again without end.
-     *
-     * @param hold the hold of the turn
-     * @return what the worker sees
-     */
-    public static Hold ofWorker(Hold hold) {
-        return new BorrowedHold(hold, () -> {}, () -> {});
+    private IllegalStateException refused() {
+        String sentence = leadership == null
+                ? "The hold of a worker belongs to its merge point."
+                : "The hold of a leader belongs to its election.";
+        return new IllegalStateException(sentence + " name=" + name() + " token=" + token());
     }
 
     @Override
@@ -97,8 +83,19 @@ public final class BorrowedHold implements Hold {
 
     @Override
     public void attach(String text, Duration keepFor) {
-        beforeChange.run();
+        if (leadership != null) {
+            throw refused();
+        }
         hold.attach(text, keepFor);
+    }
+
+    @Override
+    public void extend(Duration maxHold, Duration holdAtLeast) {
+        if (leadership == null) {
+            hold.extend(maxHold, holdAtLeast);
+        } else {
+            Hold.super.extend(maxHold, holdAtLeast);
+        }
     }
 
     @Override
@@ -107,27 +104,24 @@ public final class BorrowedHold implements Hold {
     }
 
     @Override
-    public Hold upgrade(AcquireOptions options) throws InterruptedException {
-        beforeChange.run();
-        return hold.upgrade(options);
+    public Hold upgrade(AcquireOptions options) {
+        throw refused();
     }
 
     @Override
     public Optional<Hold> tryUpgrade() {
-        beforeChange.run();
-        return hold.tryUpgrade();
+        throw refused();
     }
 
     @Override
     public Hold downgrade(LockMode mode) {
-        beforeChange.run();
-        return hold.downgrade(mode);
+        throw refused();
     }
 
     @Override
     public Release release() {
         boolean held = hold.isValid();
-        onRelease.run();
+        close();
         return held ? Release.RELEASED : Release.ALREADY_LOST;
     }
 
@@ -138,7 +132,9 @@ public final class BorrowedHold implements Hold {
 
     @Override
     public void close() {
-        onRelease.run();
+        if (leadership != null) {
+            leadership.resign();
+        }
     }
 
     @Override

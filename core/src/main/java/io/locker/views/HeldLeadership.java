@@ -66,7 +66,10 @@ final class HeldLeadership implements Leadership {
     }
 
     private boolean begin() {
-        CompletableFuture<?> unused = hold.lost().thenAccept(loss -> end(lost(loss), null));
+        CompletableFuture<?> unused = hold.lost().thenRun(this::endInBackground);
+        if (end().isPresent()) {
+            return false;
+        }
         guard.lock();
         try {
             if (end != null) {
@@ -104,9 +107,19 @@ final class HeldLeadership implements Leadership {
 
     /** On a thread of the clock: sees whether the hold lasts, and comes again when it could be over. */
     private void look() {
-        if (end().isEmpty()) {
+        if (!hold.isValid()) {
+            endInBackground();
+        } else if (end == null) {
             arm(hold.remaining().toNanos() + MILLI, this::look);
         }
+    }
+
+    /** To interrupt a thread that uses a file channel waits for its I/O. No timer or callback may wait for that. */
+    private void endInBackground() {
+        LockElection.thread("locker-election-end", () -> {
+                    Optional<LeadershipEnd> unused = end();
+                })
+                .start();
     }
 
     private void arm(long pause, Runnable task) {
@@ -169,7 +182,7 @@ final class HeldLeadership implements Leadership {
 
     @Override
     public Hold hold() {
-        return BorrowedHold.ofLeader(hold, this);
+        return new BorrowedHold(hold, this);
     }
 
     @Override

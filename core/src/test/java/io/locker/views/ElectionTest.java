@@ -15,6 +15,8 @@ import io.locker.api.Leadership;
 import io.locker.api.LeadershipEnd;
 import io.locker.api.LeadershipEnd.Reason;
 import io.locker.api.Loss;
+import java.io.IOException;
+import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,40 @@ class ElectionTest {
         });
         await("the body of " + name + " runs", () -> begun.getCount() == 0);
         return candidate;
+    }
+
+    /** Like a file channel, it is closed by whoever interrupts its user. A real one then waits for the disk. */
+    private static final class StalledChannel extends AbstractInterruptibleChannel {
+        final CompletableFuture<Boolean> inUse = new CompletableFuture<>();
+        final CompletableFuture<Thread> interrupter = new CompletableFuture<>();
+
+        void use() throws IOException {
+            begin();
+            inUse.complete(true);
+            interrupter.join();
+            end(true);
+        }
+
+        @Override
+        protected void implCloseChannel() {
+            interrupter.complete(Thread.currentThread());
+        }
+    }
+
+    @Test
+    void aLostLeadIsInterruptedByAThreadThatNobodyElseNeeds() throws Exception {
+        StalledChannel file = new StalledChannel();
+        Candidate unused = joinAndBegin("a", leadership -> file.use());
+        await("the body uses its file", file.inUse::isDone);
+        scene.silence();
+
+        scene.time.advance(LEASE);
+
+        await("the body is interrupted", () -> {
+            scene.time.advance(Duration.ofMillis(1));
+            return file.interrupter.isDone();
+        });
+        assertThat(file.interrupter.join().getName()).isEqualTo("locker-election-end");
     }
 
     @Test

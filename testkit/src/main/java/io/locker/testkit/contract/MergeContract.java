@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LimitReachedException;
+import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.MergeBatch;
@@ -269,10 +270,11 @@ abstract class MergeContract extends ContractPart {
     }
 
     @Test
-    void aWorkerThatClosesItsHoldAppliesEachOperationOnce() throws Exception {
+    void aWorkerCannotEndItsHoldAndAppliesEachOperationOnce() throws Exception {
         MergePoint<Integer, Integer> point = point(fixture().client("a"), batch -> {
             try (Hold hold = batch.hold()) {
-                hold.check();
+                hold.extend(Duration.ofMinutes(10), Duration.ZERO);
+                assertThatThrownBy(() -> hold.downgrade(LockMode.SHARED)).isInstanceOf(IllegalStateException.class);
                 sum.apply(batch);
             }
         });
