@@ -130,6 +130,7 @@ abstract class HammerContract extends ContractPart {
         }
         assertThat(MutualExclusion.inTime(holds)).isEmpty();
         assertThat(TokenOrder.check(holds)).isEmpty();
+        assertThat(FairShare.check(holds, who, 0.1)).isEmpty();
         if (!byTicket && FifoOrder.worst(holds) > MOST_OVERTAKINGS) {
             // Without a ticket, a wait counts from the call, also if the thread then gets no processor to send its
             // claim.
@@ -137,6 +138,5 @@ abstract class HammerContract extends ContractPart {
                     "A caller was overtaken too often. " + FifoOrder.check(holds, MOST_OVERTAKINGS), null);
         }
         assertThat(FifoOrder.check(holds, byTicket ? 0 : MOST_OVERTAKINGS)).isEmpty();
-        assertThat(FairShare.check(holds, who, 0.1)).isEmpty();
     }
 }
