@@ -25,6 +25,7 @@ import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -41,10 +42,9 @@ final class AcquireAttempt {
     /** How long a caller whose time is up, or who was interrupted, waits for a claim in the queue to be withdrawn. */
     private static final long GRACE = 500_000_000L;
 
-    private static final long FIRST_BACKOFF = 10_000_000L;
-
     private final LockClient client;
     private final AcquireParameters what;
+    private final PollSchedule polling;
     private final boolean recalls;
     private final long giveUpAt;
     private final boolean observed;
@@ -58,7 +58,6 @@ final class AcquireAttempt {
     private volatile boolean lastTry;
     private volatile boolean backendSilent;
     private volatile boolean expectsOwnProcess;
-    private volatile long backoff = FIRST_BACKOFF;
     private final AcquireRetryState reaching = new AcquireRetryState();
     private final AtomicReference<LocalDeadlockDetector.@Nullable Wait> wait = new AtomicReference<>();
 
@@ -73,6 +72,7 @@ final class AcquireAttempt {
     private AcquireAttempt(LockClient client, AcquireParameters what, boolean recalls, boolean observed) {
         this.client = client;
         this.what = what;
+        polling = new PollSchedule(client, what);
         this.recalls = recalls;
         this.observed = observed;
         giveUpAt = client.time().nanos()
@@ -109,7 +109,7 @@ final class AcquireAttempt {
     /** Sends the claim and goes with it on this thread for as long as there is something to do. */
     AcquireAttempt start() {
         try {
-            if (what.waits() && what.options().waitAtMost().isPresent()) {
+            if (waitsWithLimit()) {
                 TimeSource.Timer timer = client.time().at(giveUpAt, this::expire);
                 whenDone(Runnable::run, (hold, failure) -> timer.cancel());
             }
@@ -143,25 +143,8 @@ final class AcquireAttempt {
         }
     }
 
-    /** Whether it waits by polling: because the options say so, or because the backend keeps no queue. */
-    private boolean polls() {
-        boolean queues =
-                what.options().waiting().isQueue() && client.capabilities().has(Capability.FIFO);
-        return what.waits() && !queues && what.waitMode() != LockOperation.WaitMode.TICKET;
-    }
-
     private LockOperation.WaitMode waitModeOfClaim() {
-        return what.waits() && !polls() ? what.waitMode() : LockOperation.WaitMode.TRY;
-    }
-
-    /** The interval that the options name; without one, twice as long each time up to that of the backend. */
-    private long nextPollDelay() {
-        if (!what.options().waiting().isQueue()) {
-            return what.options().waiting().interval().toNanos();
-        }
-        long delay = Math.min(backoff, client.capabilities().lookAgain().toNanos());
-        backoff = 2 * delay;
-        return delay;
+        return what.waits() && !polling.isUsed() ? what.waitMode() : LockOperation.WaitMode.TRY;
     }
 
     private void send() {
@@ -242,8 +225,8 @@ final class AcquireAttempt {
 
     /** The lock is not free. */
     void busy() {
-        if (polls() && !cancelled && !expired) {
-            lookAgainIn(nextPollDelay());
+        if (polling.isUsed() && !cancelled && !expired) {
+            lookAgainIn(polling.nextDelay());
         } else {
             done.complete(Optional.empty());
         }
@@ -352,10 +335,15 @@ final class AcquireAttempt {
         done.completeExceptionally(why);
     }
 
+    /** Fails without another try. */
+    void failForGood(RuntimeException failure) {
+        expired = true;
+        fail(failure);
+    }
+
     /** Whether the time to wait goes on, which is also for reaching the backend. A number that was told stays lost. */
     private boolean mayRetryBackend() {
-        return what.waits()
-                && what.options().waitAtMost().isPresent()
+        return waitsWithLimit()
                 && !(what.waitMode() == LockOperation.WaitMode.TICKET && ticketNumber.isDone())
                 && !(expired || cancelled || client.isClosed());
     }
@@ -430,6 +418,15 @@ final class AcquireAttempt {
 
     LockName name() {
         return what.name();
+    }
+
+    /** When the time to wait ends; empty for a try, and without a limit. */
+    OptionalLong giveUpAt() {
+        return waitsWithLimit() ? OptionalLong.of(giveUpAt) : OptionalLong.empty();
+    }
+
+    private boolean waitsWithLimit() {
+        return what.waits() && what.options().waitAtMost().isPresent();
     }
 
     /**

@@ -96,7 +96,7 @@ final class ClientLock implements DistributedLock {
         AcquireAttempt acquiring = acquiring(options, LockOperation.WaitMode.TICKET);
         CompletableFuture<Hold> turn = client.promise(acquiring);
         acquiring.start();
-        return new ClientTicket(acquiring, client.number(acquiring), turn);
+        return new ClientTicket(acquiring, client.threads(), client.number(acquiring), turn);
     }
 
     @Override

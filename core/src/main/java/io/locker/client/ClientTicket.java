@@ -3,6 +3,7 @@ package io.locker.client;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo;
 import io.locker.api.Ticket;
+import io.locker.driver.ClientThreads;
 import io.locker.hold.LockFailureTranslator;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -13,6 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 /** A place in the queue of a store. */
 final class ClientTicket implements Ticket {
     private final AcquireAttempt acquiring;
+    private final ClientThreads threads;
     private final long number;
     private final CompletableFuture<Hold> turn;
     private final AtomicReference<TicketState> fate = new AtomicReference<>(TicketState.OPEN);
@@ -24,7 +26,8 @@ final class ClientTicket implements Ticket {
         GIVEN_BACK
     }
 
-    ClientTicket(AcquireAttempt acquiring, long number, CompletableFuture<Hold> turn) {
+    ClientTicket(AcquireAttempt acquiring, ClientThreads threads, long number, CompletableFuture<Hold> turn) {
+        this.threads = threads;
         this.acquiring = acquiring;
         this.number = number;
         this.turn = turn;
@@ -53,6 +56,10 @@ final class ClientTicket implements Ticket {
 
     @Override
     public Hold await() throws InterruptedException {
+        if (!turn.isDone() && threads.isCallbackThread()) {
+            throw new IllegalStateException("A callback would wait for its own thread; use onTurn() there. name="
+                    + acquiring.name().value());
+        }
         try {
             Hold hold = turn.get();
             if (fate.compareAndSet(TicketState.OPEN, TicketState.TAKEN) || fate.get() == TicketState.TAKEN) {

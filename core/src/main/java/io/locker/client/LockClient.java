@@ -336,7 +336,7 @@ public final class LockClient implements AutoCloseable {
     /** Starts an attempt on a thread of the client. */
     CompletableFuture<Hold> acquireAsync(AcquireAttempt acquiring) {
         CompletableFuture<Hold> promise = promise(acquiring);
-        threads().requestOrRun(acquiring::start);
+        new DeferredStart(this, acquiring).submit();
         return promise;
     }
 
@@ -357,9 +357,9 @@ public final class LockClient implements AutoCloseable {
             if (failure != null) {
                 promise.completeExceptionally(failure);
             } else if (hold.isEmpty()) {
-                promise.completeExceptionally(ClaimWaits.timeout(acquiring.seen()));
+                threads().timeOut(promise, () -> ClaimWaits.timeout(acquiring.seen()));
             } else if (!promise.complete(LeakDetectingHold.of(hold.get(), asking))) {
-                hold.get().close();
+                hold.get().endBy(threads()::requestOrRun);
             }
         });
         return promise;

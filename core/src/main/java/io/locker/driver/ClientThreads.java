@@ -22,20 +22,27 @@ public final class ClientThreads {
 
     private final ThreadPoolExecutor requests = pool("locker-io", IO_THREADS);
     private final ThreadPoolExecutor recalls = pool("locker-recall", 16);
-    private final ThreadPoolExecutor heartbeats = pool("locker-heartbeat", 1);
+    private final ThreadPoolExecutor heartbeats = onDemand("locker-heartbeat");
     private final ThreadPoolExecutor callbacks = pool("locker-callback", 1);
+    private final ThreadPoolExecutor timeouts = pool("locker-timeout", 1);
     private final ThreadPoolExecutor logs = pool("locker-log", 1);
     private final ThreadPoolExecutor reports = pool("locker-observer", 1);
-    private final ThreadPoolExecutor workers = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), daemons("locker-worker"));
+    private final ThreadPoolExecutor workers = onDemand("locker-worker");
 
     private final AtomicInteger holdsLostToClose = new AtomicInteger();
+    private volatile @Nullable Thread callbackThread;
 
     private static ThreadPoolExecutor pool(String name, int size) {
         ThreadPoolExecutor pool =
                 new ThreadPoolExecutor(size, size, 5, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), daemons(name));
         pool.allowCoreThreadTimeOut(true);
         return pool;
+    }
+
+    /** Starts a thread whenever none is idle. */
+    private static ThreadPoolExecutor onDemand(String name) {
+        return new ThreadPoolExecutor(
+                0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), daemons(name));
     }
 
     private static ThreadFactory daemons(String name) {
@@ -66,7 +73,7 @@ public final class ClientThreads {
         }
     }
 
-    /** Heartbeats, which must not stand behind other requests. */
+    /** Heartbeats, which must not stand behind other requests, nor behind those of another session. */
     public void heartbeat(Runnable task) {
         execute(heartbeats, task);
     }
@@ -76,7 +83,23 @@ public final class ClientThreads {
      * comes after the end is told too, because somebody may wait for it.
      */
     public Executor callbacks() {
-        return task -> executeAlways(callbacks, "locker-callback-after-close", task);
+        return task -> executeAlways(callbacks, "locker-callback-after-close", () -> {
+            callbackThread = Thread.currentThread();
+            task.run();
+        });
+    }
+
+    /** Whether the caller is a callback. It must not wait for a future of the client, which only it could complete. */
+    public boolean isCallbackThread() {
+        return Thread.currentThread().equals(callbackThread);
+    }
+
+    /** Fails a program's future with a timeout. To explain it may take a request, which must not delay callbacks. */
+    public void timeOut(CompletableFuture<?> promise, Supplier<? extends RuntimeException> explained) {
+        executeAlways(timeouts, "locker-timeout-after-close", () -> {
+            RuntimeException why = explained.get();
+            callbacks().execute(() -> promise.completeExceptionally(why));
+        });
     }
 
     /** What programs do for each other when they merge: each on a thread of its own, for it may block for long. */
@@ -158,6 +181,7 @@ public final class ClientThreads {
         recalls.shutdown();
         heartbeats.shutdown();
         callbacks.shutdown();
+        timeouts.shutdown();
         workers.shutdown();
         logs.shutdown();
         reports.setKeepAliveTime(1, TimeUnit.MILLISECONDS);

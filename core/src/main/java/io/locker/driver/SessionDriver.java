@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ public final class SessionDriver {
     private final Set<HoldListener> holds = ConcurrentHashMap.newKeySet();
     private final AtomicLong claims = new AtomicLong();
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    private final AtomicBoolean noticing = new AtomicBoolean();
     private boolean busy;
     private boolean lossTold;
     private TimeSource.@Nullable Timer timer;
@@ -164,7 +166,12 @@ public final class SessionDriver {
 
     /** Notices now what a timer would notice a little later: that the deadline has passed. */
     public void notice() {
-        client.threads().heartbeat(this::drive);
+        if (noticing.compareAndSet(false, true)) { // a loop over isValid() must not start a thread each time
+            client.threads().heartbeat(() -> {
+                noticing.set(false);
+                drive();
+            });
+        }
     }
 
     /** Sends what is due; while another thread waits for an answer there is nothing to send. */

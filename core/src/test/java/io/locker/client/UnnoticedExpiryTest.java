@@ -14,7 +14,6 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
@@ -43,16 +42,14 @@ final class UnnoticedExpiryTest {
     private final LockClient client =
             new LockClient(store, new LockClient.Settings(LEASE, LEASE, "test", withoutTimers, false));
     private final DistributedLock lock = client.lock(new LockName("orders"), LockMode.EXCLUSIVE);
-    private final CompletableFuture<Boolean> testEnded = new CompletableFuture<>();
 
     @AfterEach
     void close() {
-        testEnded.complete(true);
         client.close();
     }
 
     private void pause(int seconds) {
-        client.threads().heartbeat(testEnded::join);
+        client.threads().close(); // so that none of them notices
         now.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
     }
 
