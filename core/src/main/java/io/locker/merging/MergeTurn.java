@@ -121,11 +121,14 @@ final class MergeTurn {
     }
 
     private void serve(List<EncodedOperation> due, MergeWorkerConfig work) {
-        int size = work.largestBatch();
-        for (int from = 0; from < due.size() && goesOn(); from += size) {
-            List<EncodedOperation> batch = new ArrayList<>(due.subList(from, Math.min(due.size(), from + size)));
+        int from = 0;
+        while (from < due.size() && goesOn()) {
+            MergeWorkerConfig present = ofFirstCaller(work);
+            int size = Math.min(due.size() - from, present.largestBatch());
+            List<EncodedOperation> batch = new ArrayList<>(due.subList(from, from + size));
+            from += size;
             long began = TimeSource.system().nanos();
-            new BatchApplier(turn.hold(), ofFirstCaller(work).worker(), () -> late(work)).apply(batch);
+            new BatchApplier(turn.hold(), present.worker(), () -> late(work)).apply(batch);
             lastBatchNanos = TimeSource.system().nanos() - began;
             tell();
         }

@@ -107,14 +107,17 @@ final class HeldLeadership implements Leadership {
 
     /** On a thread of the clock: sees whether the hold lasts, and comes again when it could be over. */
     private void look() {
-        if (!hold.isValid()) {
-            endInBackground();
-        } else if (end == null) {
+        if (end != null) {
+            return;
+        }
+        if (hold.isValid()) {
             arm(hold.remaining().toNanos() + MILLI, this::look);
+        } else {
+            endInBackground();
         }
     }
 
-    /** To interrupt a thread that uses a file channel waits for its I/O. No timer or callback may wait for that. */
+    /** To interrupt a thread that uses a file channel waits for its I/O. The timer must not wait for that. */
     private void endInBackground() {
         LockElection.thread("locker-election-end", () -> {
                     Optional<LeadershipEnd> unused = end();
