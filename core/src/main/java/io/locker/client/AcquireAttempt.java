@@ -191,6 +191,11 @@ final class AcquireAttempt {
     /** Under the guard of the lock client: only notes what has happened. */
     private void onUpdate(ClaimHandle from, ClaimUpdate update) {
         reaching.onUpdate(update);
+        if (update instanceof ClaimUpdate.Granted
+                || update instanceof ClaimUpdate.Queued
+                || update instanceof ClaimUpdate.Busy) {
+            client.answers().increment();
+        }
         if (update instanceof ClaimUpdate.Queued queued) {
             queued(queued);
         } else if (update instanceof ClaimUpdate.Granted granted) {

@@ -2,17 +2,18 @@ package io.locker.client;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.TimeSource;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Starts an attempt on one of the client's few threads. A silent backend can occupy them all, so an attempt that still
- * has no thread one request timeout after its time to wait fails without being sent.
+ * Starts an attempt on one of the client's few threads. A silent backend can occupy them all. So an attempt whose time
+ * is up fails without being sent, once no other attempt has got an answer for a whole request timeout. A backlog on a
+ * backend that answers fails nobody.
  */
 final class DeferredStart {
     private final LockClient client;
     private final AcquireAttempt attempt;
     private final AtomicBoolean decided = new AtomicBoolean();
+    private volatile TimeSource.Timer timer = () -> {};
 
     DeferredStart(LockClient client, AcquireAttempt attempt) {
         this.client = client;
@@ -20,23 +21,29 @@ final class DeferredStart {
     }
 
     void submit() {
-        OptionalLong giveUpAt = attempt.giveUpAt();
-        TimeSource.Timer timer = giveUpAt.isEmpty()
-                ? () -> {}
-                : client.time()
-                        .at(giveUpAt.getAsLong() + client.requestTimeout().toNanos(), this::giveUp);
+        attempt.giveUpAt().ifPresent(at -> timer = client.time().at(at, this::watch));
         client.threads().requestOrRun(() -> {
-            timer.cancel();
             if (decided.compareAndSet(false, true)) {
+                timer.cancel();
                 attempt.start();
             }
         });
     }
 
-    private void giveUp() {
-        if (decided.compareAndSet(false, true)) {
+    private void watch() {
+        long before = client.answers().sum();
+        TimeSource time = client.time();
+        if (!decided.get()) {
+            timer = time.at(time.nanos() + client.requestTimeout().toNanos(), () -> giveUpUnlessAnsweredSince(before));
+        }
+    }
+
+    private void giveUpUnlessAnsweredSince(long before) {
+        if (client.answers().sum() != before) {
+            watch();
+        } else if (decided.compareAndSet(false, true)) {
             attempt.failForGood(new BackendUnavailableException(
-                    "The claim was not sent in time, because earlier requests are not answered yet.", null));
+                    "The claim was not sent in time, because earlier requests are not answered.", null));
         }
     }
 }

@@ -46,6 +46,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,7 @@ public final class LockClient implements AutoCloseable {
     private final PartitionRouter router;
     private final KeptLockSelector keptLocks;
     private final Set<AcquireAttempt> pollingAttempts = ConcurrentHashMap.newKeySet();
+    private final LongAdder answers = new LongAdder();
 
     private final ClaimReporter reporter = new ClaimReporter(this);
     private final HoldBreaker breaker = new HoldBreaker(this);
@@ -331,6 +333,11 @@ public final class LockClient implements AutoCloseable {
     /** Takes a lock if it is free now. */
     Optional<Hold> tryAcquire(AcquireAttempt acquiring) {
         return acquiring.start().join().map(LeakDetectingHold::of);
+    }
+
+    /** Counts the claims that the backend has granted, queued or found busy. */
+    LongAdder answers() {
+        return answers;
     }
 
     /** Starts an attempt on a thread of the client. */

@@ -166,11 +166,17 @@ public final class SessionDriver {
 
     /** Notices now what a timer would notice a little later: that the deadline has passed. */
     public void notice() {
-        if (noticing.compareAndSet(false, true)) { // a loop over isValid() must not start a thread each time
+        if (noticing.getAndSet(true)) {
+            return; // a loop over isValid() must not start a thread each time
+        }
+        try {
             client.threads().heartbeat(() -> {
                 noticing.set(false);
                 drive();
             });
+        } catch (RuntimeException | Error noThread) {
+            noticing.set(false);
+            throw noThread;
         }
     }
 

@@ -25,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +35,7 @@ final class HangingRequestTest {
     private static final int IO_THREADS = 4;
 
     private final VirtualTime time = new VirtualTime();
-    private final CompletableFuture<Boolean> testEnded = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> mayAnswer = new CompletableFuture<>();
     /** The first argument of each call that hangs. */
     private final BlockingQueue<Object> hanging = new LinkedBlockingQueue<>();
 
@@ -55,7 +54,7 @@ final class HangingRequestTest {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
             if (method.getName().equals(hangingMethod)) {
                 hanging.add(args[0]);
-                testEnded.join();
+                mayAnswer.join();
             }
             Object result = method.invoke(inner, args);
             return result instanceof StoreSessions ? gate(StoreSessions.class, result) : result;
@@ -68,9 +67,18 @@ final class HangingRequestTest {
         return argument;
     }
 
+    private void occupyAllThreads() throws InterruptedException {
+        hangingMethod = "compareAndSet";
+        for (int i = 0; i < IO_THREADS; i++) {
+            CompletableFuture<Hold> unused = locker.lock("earlier/" + i).acquireAsync();
+            awaitHanging();
+        }
+        hangingMethod = "";
+    }
+
     @AfterEach
     void close() {
-        testEnded.complete(true);
+        mayAnswer.complete(true);
         locker.close();
     }
 
@@ -89,13 +97,7 @@ final class HangingRequestTest {
 
     @Test
     void anAsynchronousAcquireThatGetsNoThreadEndsOneRequestTimeoutAfterItsTime() throws Exception {
-        hangingMethod = "compareAndSet";
-        List<CompletableFuture<Hold>> unused = IntStream.range(0, IO_THREADS)
-                .mapToObj(i -> locker.lock("earlier/" + i).acquireAsync())
-                .toList();
-        for (int i = 0; i < IO_THREADS; i++) {
-            awaitHanging();
-        }
+        occupyAllThreads();
         CompletableFuture<Hold> late = locker.lock("a").acquireAsync(AcquireOptions.within(Duration.ofSeconds(1)));
 
         time.advance(TIMEOUT.plusSeconds(1));
@@ -104,6 +106,21 @@ final class HangingRequestTest {
                 .cause()
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageContaining("not sent in time");
+    }
+
+    @Test
+    void anAsynchronousAcquireThatGetsNoThreadWaitsOnWhileTheStoreAnswersOthers() throws Exception {
+        occupyAllThreads();
+        CompletableFuture<Hold> late = locker.lock("a").acquireAsync(AcquireOptions.within(Duration.ofSeconds(1)));
+        time.advance(Duration.ofSeconds(1));
+        locker.lock("answered").acquire().close();
+
+        time.advance(TIMEOUT);
+        mayAnswer.complete(true);
+
+        try (Hold hold = late.get(1, TimeUnit.MINUTES)) {
+            assertThat(hold.isValid()).isTrue();
+        }
     }
 
     @Test
