@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
 /**
@@ -18,6 +19,8 @@ import java.util.function.Function;
 final class NisSessions implements StoreSessions {
     private final BucketStore buckets;
     private final StalledHeartbeatDetector watch;
+    /** One heartbeat at a time, or builds of the map pile up on the master. */
+    private final ReentrantLock beating = new ReentrantLock(true);
 
     NisSessions(BucketStore buckets, StalledHeartbeatDetector watch) {
         this.buckets = buckets;
@@ -32,7 +35,19 @@ final class NisSessions implements StoreSessions {
 
     @Override
     public boolean beat(String session) {
-        return updateRepeatably(session, buckets.deadline(), living -> {
+        Deadline deadline = buckets.deadline();
+        if (!deadline.time().take(deadline.atNanos(), beating)) {
+            throw new BackendUnavailableException("Other heartbeats of this client to NIS took all the time.", null);
+        }
+        try {
+            return beat(session, deadline);
+        } finally {
+            beating.unlock();
+        }
+    }
+
+    private boolean beat(String session, Deadline deadline) {
+        return updateRepeatably(session, deadline, living -> {
             List<String> fields = living.items().get(session);
             if (fields == null) {
                 return Optional.empty();
