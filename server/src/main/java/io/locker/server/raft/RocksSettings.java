@@ -5,7 +5,6 @@ import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
-import org.rocksdb.RocksDB;
 import org.rocksdb.WALRecoveryMode;
 
 /** How the entries are kept on the disk. */
@@ -24,7 +23,7 @@ final class RocksSettings {
         if (!APPLIED.compareAndSet(false, true)) {
             return;
         }
-        RocksDB.loadLibrary();
+        RocksLibrary.load();
         DBOptions options = StorageOptionsFactory.getDefaultRocksDBOptions();
         options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
         options.setMaxTotalWalSize(WAL_BYTES);

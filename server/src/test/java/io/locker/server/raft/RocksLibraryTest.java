@@ -1,0 +1,49 @@
+package io.locker.server.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.testkit.Await;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@DisabledOnOs(OS.WINDOWS)
+final class RocksLibraryTest {
+
+    /** A process that loads RocksDB and dies. */
+    static final class Crash {
+        private Crash() {}
+
+        public static void main(String[] args) {
+            RocksSettings.apply();
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    @Test
+    void aCrashLeavesNoTemporaryFile(@TempDir Path temporary) throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Process process = new ProcessBuilder(
+                        java,
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.io.tmpdir=" + temporary,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Crash.class.getName())
+                .redirectOutput(Redirect.DISCARD)
+                .redirectError(Redirect.DISCARD)
+                .start();
+        try {
+            Await.until(Duration.ofMinutes(1), "the process ends", () -> !process.isAlive());
+        } finally {
+            process.destroyForcibly();
+        }
+
+        assertThat(process.exitValue()).isZero();
+        assertThat(temporary).isEmptyDirectory();
+    }
+}
