@@ -96,7 +96,7 @@ final class HangingRequestTest {
     }
 
     @Test
-    void anAsynchronousAcquireThatGetsNoThreadEndsOneRequestTimeoutAfterItsTime() throws Exception {
+    void anUnsentAcquireEndsOneRequestTimeoutAfterItsTime() throws Exception {
         occupyAllThreads();
         CompletableFuture<Hold> late = locker.lock("a").acquireAsync(AcquireOptions.within(Duration.ofSeconds(1)));
 
@@ -109,7 +109,7 @@ final class HangingRequestTest {
     }
 
     @Test
-    void anAsynchronousAcquireThatGetsNoThreadWaitsOnWhileTheStoreAnswersOthers() throws Exception {
+    void anUnsentAcquireWaitsOnWhileTheStoreAnswersOthers() throws Exception {
         occupyAllThreads();
         CompletableFuture<Hold> late = locker.lock("a").acquireAsync(AcquireOptions.within(Duration.ofSeconds(1)));
         time.advance(Duration.ofSeconds(1));

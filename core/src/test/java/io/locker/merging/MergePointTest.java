@@ -59,7 +59,7 @@ class MergePointTest {
     }
 
     @Test
-    void aLaterBatchOfTheTurnGoesToTheWorkerOfItsOwnFirstCaller() throws Exception {
+    void aLaterBatchGoesToTheWorkerOfItsOwnFirstCaller() throws Exception {
         MergePointRegistry client = lock.client("a");
         Shop earlier = new Shop();
         CompletableFuture<Integer> first = point(client, earlier).submitAsync(1);
@@ -323,7 +323,7 @@ class MergePointTest {
     }
 
     @Test
-    void aTimeoutAsksTheBackendOnTheCallersThreadAndNotOnThatOfTheHeartbeats() throws Exception {
+    void aTimeoutAsksTheBackendOnTheCallersThread() throws Exception {
         Shop shop = new Shop();
         MergePoint<Integer, Integer> point = point(lock.client("a"), shop);
         CompletableFuture<Integer> first = point.submitAsync(1);
