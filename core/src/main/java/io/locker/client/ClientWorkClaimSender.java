@@ -22,7 +22,7 @@ import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Demand;
-import io.locker.views.BorrowedHold;
+import io.locker.views.ManagedHold;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -157,18 +157,18 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         private final ClaimHandle handle;
         private final ClientHold hold;
         private final Hold owned;
-        private final Hold borrowed;
+        private final Hold managed;
 
         HeldTurn(ClaimHandle handle, ClientHold hold) {
             this.handle = handle;
             this.hold = hold;
             owned = LeakDetectingHold.of(hold);
-            borrowed = new BorrowedHold(owned, null);
+            managed = new ManagedHold(owned, null);
         }
 
         @Override
         public Hold hold() {
-            return borrowed;
+            return managed;
         }
 
         @Override

@@ -343,7 +343,7 @@ public final class LockClient implements AutoCloseable {
     /** Starts an attempt on a thread of the client. */
     CompletableFuture<Hold> acquireAsync(AcquireAttempt acquiring) {
         CompletableFuture<Hold> promise = promise(acquiring);
-        new DeferredStart(this, acquiring).submit();
+        new AsyncAcquireStarter(this, acquiring).submit();
         return promise;
     }
 

@@ -185,7 +185,7 @@ final class HeldLeadership implements Leadership {
 
     @Override
     public Hold hold() {
-        return new BorrowedHold(hold, this);
+        return new ManagedHold(hold, this);
     }
 
     @Override

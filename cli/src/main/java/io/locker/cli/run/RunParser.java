@@ -61,8 +61,8 @@ final class RunParser {
         RunParser parser = new RunParser();
         parser.readAll(end < 0 ? words : words.subList(0, end));
         if (parser.name == null) {
-            Duration unused =
-                    parser.longestWait(); // --wait without a time has taken the name, which is the mistake to tell
+            // If --wait has taken the name for its time, that is the mistake to tell.
+            Duration unused = parser.longestWait();
             throw CommandException.usage("locker run needs the name of a lock. usage: locker run NAME -- command");
         }
         if (end < 0 || end == words.size() - 1) {

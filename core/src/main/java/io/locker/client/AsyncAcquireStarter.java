@@ -9,13 +9,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * is up fails without being sent, once no other attempt has got an answer for a whole request timeout. A backlog on a
  * backend that answers fails nobody.
  */
-final class DeferredStart {
+final class AsyncAcquireStarter {
     private final LockClient client;
     private final AcquireAttempt attempt;
     private final AtomicBoolean decided = new AtomicBoolean();
     private volatile TimeSource.Timer timer = () -> {};
 
-    DeferredStart(LockClient client, AcquireAttempt attempt) {
+    AsyncAcquireStarter(LockClient client, AcquireAttempt attempt) {
         this.client = client;
         this.attempt = attempt;
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param hold the real hold
  * @param leadership the lead, which a release resigns; null for a worker, whose release does nothing
  */
-public record BorrowedHold(Hold hold, @Nullable Leadership leadership) implements Hold {
+public record ManagedHold(Hold hold, @Nullable Leadership leadership) implements Hold {
 
     private IllegalStateException refused() {
         String sentence = leadership == null
