@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ final class RabbitBackend implements LogBackend {
     private final TimeSource time;
     private final long timeout;
     private final ReentrantLock connecting = new ReentrantLock();
+    private final AtomicReference<@Nullable RabbitSnapshots> unfinishedSearch = new AtomicReference<>();
     private volatile @Nullable RabbitLogConnection link;
     private volatile boolean closed;
     private long lastMade;
@@ -159,10 +161,16 @@ final class RabbitBackend implements LogBackend {
     public Optional<Snapshot> newest() {
         long deadline = deadline();
         RabbitLogConnection present = link(deadline);
+        RabbitSnapshots last = unfinishedSearch.getAndSet(null);
+        RabbitSnapshots search = last != null && last.goesOnAt(present) ? last : new RabbitSnapshots(present);
         try {
-            return RabbitSnapshots.newest(present, present.append(Kind.PROBE, "", deadline), deadline);
+            return search.newest(present.append(Kind.PROBE, "", deadline), deadline);
         } catch (IOException | ShutdownSignalException e) {
             throw failed(e);
+        } finally {
+            if (search.goesOnAt(present)) {
+                unfinishedSearch.set(search);
+            }
         }
     }
 

@@ -13,7 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Snapshots in the stream itself: cut into parts when they are kept, looked for from the end backwards. */
+/**
+ * Snapshots in the stream itself: cut into parts when they are kept, looked for from the end backwards.
+ *
+ * <p>An instance is one search. If its time runs out, it can go on where it stopped. A search that began anew each time
+ * would never end on a slow link. For one thread at a time.
+ */
 final class RabbitSnapshots {
     /** So many characters have a part at most. */
     private static final int PART = 100_000;
@@ -24,12 +29,22 @@ final class RabbitSnapshots {
     private static final int MORE = 6;
 
     private final RabbitLogConnection link;
-    private final long deadline;
+    private final Map<String, List<String>> incomplete = new HashMap<>();
     private @Nullable Snapshot newest;
+    private long reach = FIRST_LOOK;
 
-    private RabbitSnapshots(RabbitLogConnection link, long deadline) {
+    /** The offsets at which the present look began and goes on; below 0 before the first look. */
+    private long begin = -1;
+
+    private long next = -1;
+
+    RabbitSnapshots(RabbitLogConnection link) {
         this.link = link;
-        this.deadline = deadline;
+    }
+
+    /** Whether this search has begun on that connection, and has not come to an end. */
+    boolean goesOnAt(RabbitLogConnection present) {
+        return link == present && begin >= 0;
     }
 
     /** Cuts a text into parts, none of which ends between the two halves of a character. */
@@ -52,23 +67,22 @@ final class RabbitSnapshots {
      *
      * @param end the offset of a message; what lies behind it is left out
      */
-    static Optional<Snapshot> newest(RabbitLogConnection link, long end, long deadline) throws IOException {
-        return new RabbitSnapshots(link, deadline).find(end);
-    }
-
-    private Optional<Snapshot> find(long end) throws IOException {
+    Optional<Snapshot> newest(long end, long deadline) throws IOException {
         long first = link.first();
-        long look = FIRST_LOOK;
-        long begin;
-        do {
-            // The parts of one snapshot may lie on both sides of where a look began.
-            begin = Math.max(first, end + 1 - look);
-            look(begin, end);
-            look *= MORE;
-        } while (newest == null && begin > first);
+        if (begin < 0) {
+            beginLook(first, end);
+        }
+        readUpTo(end, deadline);
+        while (newest == null && begin > first) {
+            reach *= MORE;
+            beginLook(first, end);
+            readUpTo(end, deadline);
+        }
         Snapshot found = newest;
-        if (found != null && hasEntry(found.index())) {
-            return Optional.of(found);
+        boolean isUsable = found != null && hasEntry(found.index(), deadline);
+        begin = -1;
+        if (isUsable) {
+            return Optional.ofNullable(found);
         }
         if (found != null || first > 0) {
             throw new BackendUnavailableException(
@@ -80,25 +94,28 @@ final class RabbitSnapshots {
         return Optional.empty();
     }
 
-    /** Reads from one offset to another, both included, and puts snapshots together. */
-    private void look(long begin, long end) throws IOException {
-        Map<String, List<String>> incomplete = new HashMap<>();
-        try (RabbitStreamReader reading = RabbitStreamReader.from(link, begin, link::seen)) {
-            Arrival arrival = RabbitLogConnection.take(reading, link, deadline);
-            while (true) {
+    /** Each look reads to the end: the parts of one snapshot may lie on both sides of where the last one began. */
+    private void beginLook(long first, long end) {
+        begin = Math.max(first, end + 1 - reach);
+        next = begin;
+        incomplete.clear();
+    }
+
+    /** Reads up to an offset, which is included, and puts snapshots together. */
+    private void readUpTo(long end, long deadline) throws IOException {
+        try (RabbitStreamReader reading = RabbitStreamReader.from(link, next, link::seen)) {
+            while (next <= end) {
+                Arrival arrival = RabbitLogConnection.take(reading, link, deadline);
                 RabbitMessage message = arrival.message();
                 if (message != null && message.kind() == Kind.PART && message.made() == link.logCreatedAt()) {
-                    put(message, incomplete);
+                    put(message);
                 }
-                if (arrival.offset() >= end) {
-                    return;
-                }
-                arrival = RabbitLogConnection.take(reading, link, deadline);
+                next = arrival.offset() + 1;
             }
         }
     }
 
-    private void put(RabbitMessage message, Map<String, List<String>> incomplete) {
+    private void put(RabbitMessage message) {
         SnapshotPart part = message.part();
         if (part == null || (newest != null && newest.index() >= part.index())) {
             return;
@@ -117,7 +134,7 @@ final class RabbitSnapshots {
     }
 
     /** Says whether the entry at which a snapshot was taken is still there; then all behind it are too. */
-    private boolean hasEntry(long index) throws IOException {
+    private boolean hasEntry(long index, long deadline) throws IOException {
         try (RabbitStreamReader reading = RabbitStreamReader.from(link, index - 1, link::seen)) {
             return RabbitLogConnection.take(reading, link, deadline).offset() == index - 1;
         }

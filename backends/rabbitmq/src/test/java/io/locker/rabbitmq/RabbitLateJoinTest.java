@@ -11,6 +11,7 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.rabbitmq.RabbitMessage.Kind;
 import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Snapshot;
+import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.RabbitLaunchConfig;
 import io.locker.testkit.server.TestServer;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -36,6 +38,44 @@ final class RabbitLateJoinTest {
     void aNewcomerJoinsByTheSnapshot(TestReporter reporter) throws Exception {
         try (RabbitTestStream testStream = RabbitTestStream.shared()) {
             joins(testStream, 25_000, reporter);
+        }
+    }
+
+    @Test
+    void aSearchThatTimesOutGoesOnWhereItStopped() throws Exception {
+        try (RabbitTestStream testStream = RabbitTestStream.shared();
+                LogBackend log = testStream.open();
+                LogBackend slow = RabbitTestStream.open(testStream.uri(), Duration.ofSeconds(30), new HastyTime())) {
+            Snapshot saved = new Snapshot(log.append("first"), "the table");
+            log.save(saved);
+            testStream.operate(channel -> fill(channel, testStream.stream(), log.madeAt(), BATCH));
+
+            int timeouts = 0;
+            Optional<Snapshot> found = Optional.empty();
+            while (found.isEmpty() && timeouts < 50) {
+                try {
+                    found = Optional.of(slow.newest().orElseThrow());
+                } catch (BackendUnavailableException e) {
+                    timeouts++;
+                }
+            }
+
+            assertThat(found).contains(saved);
+        }
+    }
+
+    /** A clock that gains ten milliseconds whenever it is read, so that each message seems to come slowly. */
+    private static final class HastyTime implements TimeSource {
+        private final AtomicLong gained = new AtomicLong();
+
+        @Override
+        public long nanos() {
+            return TimeSource.system().nanos() + gained.addAndGet(10_000_000L);
+        }
+
+        @Override
+        public Timer at(long atNanos, Runnable task) {
+            return TimeSource.system().at(atNanos - gained.get(), task);
         }
     }
 

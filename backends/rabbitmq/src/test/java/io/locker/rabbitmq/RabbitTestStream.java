@@ -38,8 +38,11 @@ record RabbitTestStream(TestServer server, String stream) implements AutoCloseab
     }
 
     static LogBackend open(String uri, Duration timeout) {
-        return (LogBackend)
-                new RabbitBackendProvider().open(new OpenRequest(BackendUri.parse(uri), timeout, TimeSource.system()));
+        return open(uri, timeout, TimeSource.system());
+    }
+
+    static LogBackend open(String uri, Duration timeout, TimeSource time) {
+        return (LogBackend) new RabbitBackendProvider().open(new OpenRequest(BackendUri.parse(uri), timeout, time));
     }
 
     /** A connection as an operator has it. */

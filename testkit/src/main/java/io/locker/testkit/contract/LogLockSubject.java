@@ -119,9 +119,22 @@ public class LogLockSubject implements LockSubject {
         private final AtomicBoolean overtaken = new AtomicBoolean();
 
         Reader(LogBackend log) {
-            replica = log.newest()
+            replica = newest(log)
                     .map(snapshot -> Replica.of(SETTINGS, snapshot))
                     .orElseGet(() -> Replica.ofNew(SETTINGS, log.madeAt()));
+        }
+
+        /** The search in a long log may need several attempts, which a participant makes too. */
+        private static Optional<LogBackend.Snapshot> newest(LogBackend log) {
+            List<Optional<LogBackend.Snapshot>> found = new ArrayList<>();
+            Await.until(Await.EVENTUALLY, "the search for a snapshot ends", () -> {
+                try {
+                    return found.add(log.newest());
+                } catch (BackendUnavailableException e) {
+                    return false;
+                }
+            });
+            return found.get(0);
         }
 
         boolean readToTheEnd(LogBackend log) {
