@@ -104,7 +104,7 @@ public interface MergePoint<O, R> {
          *
          * @param batch the operations, and the hold whose token goes to the guard
          * @throws OutcomeUnknownException if it is not known whether anything was changed, as when a commit got no
-         *     answer; the callers are told so
+         *     answer. All callers of the batch are told so, and it is not tried again
          * @throws Exception whatever else goes wrong; nothing was changed then
          */
         void apply(MergeBatch<O, R> batch) throws Exception;

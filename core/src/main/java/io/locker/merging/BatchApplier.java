@@ -1,6 +1,7 @@
 package io.locker.merging;
 
 import io.locker.api.Hold;
+import io.locker.api.OutcomeUnknownException;
 import io.locker.merging.MergeWorkerConfig.BatchWorker;
 import java.util.List;
 import java.util.function.Supplier;
@@ -21,9 +22,14 @@ final class BatchApplier {
     /** Settles all operations, unless the hold ends meanwhile. */
     void apply(List<EncodedOperation> batch) {
         Throwable failure = run(batch);
-        if (failure != null && batch.size() == 1) {
-            batch.get(0).settle(OperationOutcome.thrown(failure));
-        } else if (failure != null) {
+        if (failure == null) {
+            return;
+        }
+        // After an unknown outcome, another try could apply an operation twice, or report an applied one as failed.
+        if (batch.size() == 1 || failure instanceof OutcomeUnknownException) {
+            OperationOutcome outcome = OperationOutcome.thrown(failure);
+            batch.forEach(one -> one.settle(outcome));
+        } else {
             for (EncodedOperation one : batch) {
                 if (!hold.isValid()) {
                     return;

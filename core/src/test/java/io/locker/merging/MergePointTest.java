@@ -74,6 +74,27 @@ class MergePointTest {
     }
 
     @Test
+    void aBatchWithAnUnknownOutcomeIsNotTriedAgain() throws Exception {
+        Shop shop = new Shop();
+        MergePoint<Integer, Integer> point = lock.client("a").mergePoint(FakeLock.NAME, Shop.NUMBERS, batch -> {
+            shop.apply(batch);
+            if (batch.operations().size() > 1) {
+                throw new OutcomeUnknownException("The commit got no answer.", null);
+            }
+        });
+        CompletableFuture<Integer> first = point.submitAsync(1);
+        shop.awaitBatch();
+        List<CompletableFuture<Integer>> later = List.of(point.submitAsync(10), point.submitAsync(100));
+        shop.mayBegin.release(10);
+
+        assertThat(get(first)).isEqualTo(1);
+        for (CompletableFuture<Integer> one : later) {
+            assertThatThrownBy(() -> get(one)).hasCauseInstanceOf(OutcomeUnknownException.class);
+        }
+        assertThat(shop.batches).extracting(List::size).containsExactly(1, 2);
+    }
+
+    @Test
     void whoHasTheTurnDoesTheWorkOfOthers() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);

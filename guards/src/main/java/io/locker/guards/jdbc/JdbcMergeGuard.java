@@ -6,6 +6,7 @@ import io.locker.api.MergePoint;
 import io.locker.api.MergedOperation;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.guards.Offer;
+import io.locker.guards.StaleTokenException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -133,21 +134,63 @@ public final class JdbcMergeGuard {
      * @param work what to do with the operations that were never applied
      * @param <O> what is submitted
      * @param <R> what comes of it
-     * @return the worker. It throws an {@link OutcomeUnknownException} if the connection broke during a commit, and the
-     *     database could not be asked after that
+     * @return the worker. It throws an {@link OutcomeUnknownException} if a batch failed, and the database could not be
+     *     asked whether this or an earlier holder has applied it
      */
     public <O, R> MergePoint.Worker<O, R> worker(DataSource connections, Work<O, R> work) {
         return batch -> apply(connections, batch, work);
     }
 
-    /** Tries again what the database turned away, and asks it what became of a commit that it did not answer. */
+    /** What is done in one transaction. */
+    private interface Transaction {
+
+        /** Returns whether all operations of the batch are settled. */
+        boolean run(Connection connection) throws Exception;
+    }
+
     private <O, R> void apply(DataSource connections, MergeBatch<O, R> batch, Work<O, R> work) throws Exception {
+        try {
+            boolean unused = retrying(connections, batch.hold(), connection -> applyNew(connection, batch, work));
+        } catch (OutcomeUnknownException e) {
+            throw e;
+        } catch (Exception | Error failure) {
+            if (!isAppliedAlready(connections, batch, failure)) {
+                throw failure;
+            }
+        }
+    }
+
+    /**
+     * A failure tells callers that their operations are not applied. A rollback does not prove that: an earlier holder
+     * may have applied them, or may still do so, because the rollback has undone the check of the token too. So this
+     * commits the token, and looks the operations up.
+     */
+    private boolean isAppliedAlready(DataSource connections, MergeBatch<?, ?> batch, Throwable failure) {
+        try {
+            return retrying(
+                    connections,
+                    batch.hold(),
+                    connection ->
+                            settleApplied(batch, lookUp(connection, batch)).isEmpty());
+        } catch (StaleTokenException e) {
+            throw e;
+        } catch (Exception e) {
+            OutcomeUnknownException unknown = new OutcomeUnknownException(
+                    "The batch failed, and the database cannot say whether an earlier holder has applied it. name="
+                            + batch.hold().name().value() + " why=" + failure,
+                    failure);
+            unknown.addSuppressed(e);
+            throw unknown;
+        }
+    }
+
+    /** Tries again what the database turned away, and asks it what became of a commit that it did not answer. */
+    private static boolean retrying(DataSource connections, Hold hold, Transaction transaction) throws Exception {
         boolean maybeCommitted = false;
         for (int tries = 1; ; tries++) {
             SQLException failure;
             try {
-                transaction(connections, batch, work);
-                return;
+                return once(connections, transaction);
             } catch (UnansweredCommitException e) {
                 maybeCommitted = true;
                 failure = e.why;
@@ -158,13 +201,13 @@ public final class JdbcMergeGuard {
             if (!maybeCommitted && !(turnedAway && tries < TRIES)) {
                 throw failure;
             }
-            if (tries >= TRIES || !batch.hold().isValid()) {
+            if (tries >= TRIES || !hold.isValid()) {
                 throw new OutcomeUnknownException(
                         "The database did not answer a commit. name="
-                                + batch.hold().name().value(),
+                                + hold.name().value(),
                         failure);
             }
-            pause(batch.hold());
+            pause(hold);
         }
     }
 
@@ -189,16 +232,17 @@ public final class JdbcMergeGuard {
         }
     }
 
-    private <O, R> void transaction(DataSource connections, MergeBatch<O, R> batch, Work<O, R> work) throws Exception {
+    private static boolean once(DataSource connections, Transaction transaction) throws Exception {
         Connection connection = connections.getConnection();
         boolean autoCommit = true;
         boolean committed = false;
         try {
             autoCommit = connection.getAutoCommit();
             connection.setAutoCommit(false);
-            applyNew(connection, batch, work);
+            boolean settled = transaction.run(connection);
             commit(connection);
             committed = true;
+            return settled;
         } finally {
             end(connection, autoCommit, committed);
         }
@@ -229,25 +273,40 @@ public final class JdbcMergeGuard {
         }
     }
 
-    private <O, R> void applyNew(Connection connection, MergeBatch<O, R> batch, Work<O, R> work) throws Exception {
+    private <O, R> boolean applyNew(Connection connection, MergeBatch<O, R> batch, Work<O, R> work) throws Exception {
+        Map<String, AppliedOperations> applied = lookUp(connection, batch);
+        List<MergedOperation<O, R>> fresh = settleApplied(batch, applied);
+        if (!fresh.isEmpty()) {
+            work.apply(connection, new NewOperations<>(batch.hold(), List.copyOf(fresh)));
+            fresh.forEach(one -> of(one, applied).add(one));
+            new OutcomesTable(connection, table)
+                    .write(
+                            batch.hold().name().value(),
+                            applied,
+                            Duration.ofDays(DAYS).toSeconds());
+        }
+        return true;
+    }
+
+    /** Checks the token, and reads what is remembered of the clients in a batch. */
+    private Map<String, AppliedOperations> lookUp(Connection connection, MergeBatch<?, ?> batch) throws SQLException {
         String resource = batch.hold().name().value();
         guard.check(connection, Offer.of(resource, batch.hold()));
-        OutcomesTable outcomes = new OutcomesTable(connection, table);
         Set<String> clients =
                 batch.operations().stream().map(one -> one.id().client()).collect(Collectors.toSet());
-        Map<String, AppliedOperations> applied = outcomes.read(resource, clients);
+        return new OutcomesTable(connection, table).read(resource, clients);
+    }
+
+    /** Settles the operations that were applied before, and returns the others. */
+    private static <O, R> List<MergedOperation<O, R>> settleApplied(
+            MergeBatch<O, R> batch, Map<String, AppliedOperations> applied) {
         List<MergedOperation<O, R>> fresh = new ArrayList<>();
         for (MergedOperation<O, R> one : batch.operations()) {
             if (!of(one, applied).settle(one)) {
                 fresh.add(one);
             }
         }
-        if (fresh.isEmpty()) {
-            return;
-        }
-        work.apply(connection, new NewOperations<>(batch.hold(), List.copyOf(fresh)));
-        fresh.forEach(one -> of(one, applied).add(one));
-        outcomes.write(resource, applied, Duration.ofDays(DAYS).toSeconds());
+        return fresh;
     }
 
     private static AppliedOperations of(MergedOperation<?, ?> one, Map<String, AppliedOperations> applied) {

@@ -130,6 +130,52 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
     }
 
     @Test
+    void noEarlierHolderAppliesWhatWasReportedAsFailed() throws Exception {
+        MergePoint.Worker<Integer, String> failing = merge.worker(connections, (connection, batch) -> {
+            throw new IllegalStateException("planned");
+        });
+        assertThatThrownBy(() -> failing.apply(FakeOperation.batch(SIX, operation("a", 1, 10))))
+                .hasMessage("planned");
+
+        assertThatThrownBy(() -> worker().apply(FakeOperation.batch(FIVE, operation("a", 1, 10))))
+                .isInstanceOf(StaleTokenException.class);
+        assertThat(get()).isZero();
+    }
+
+    @Test
+    void withoutTheDatabaseAnOperationMayHaveBeenApplied() throws Exception {
+        worker().apply(FakeOperation.batch(FIVE, operation("a", 1, 10)));
+
+        assertThatThrownBy(() -> merge.worker(refusing(Integer.MAX_VALUE), JdbcMergeTests::add)
+                        .apply(FakeOperation.batch(SIX, operation("a", 1, 10))))
+                .isInstanceOf(OutcomeUnknownException.class)
+                .hasMessageContaining("The connection was refused.");
+    }
+
+    @Test
+    void aFailureDoesNotHideTheResultOfAnEarlierHolder() throws Exception {
+        worker().apply(FakeOperation.batch(FIVE, operation("a", 1, 10)));
+        FakeOperation again = operation("a", 1, 10);
+
+        merge.worker(refusing(1), JdbcMergeTests::add).apply(FakeOperation.batch(SIX, again));
+
+        assertThat(again.outcome()).isEqualTo(told(10));
+        assertThat(get()).isEqualTo(10);
+    }
+
+    /** Refuses the first connections. */
+    private DataSource refusing(int refusals) {
+        AtomicInteger tries = new AtomicInteger();
+        return proxy(DataSource.class, connections, "getConnection", inner -> {
+            if (tries.incrementAndGet() > refusals) {
+                return inner;
+            }
+            ((Connection) inner).close();
+            throw new SQLException("The connection was refused.", "08001");
+        });
+    }
+
+    @Test
     void aCommitWithoutAnAnswerIsLookedUp() throws Exception {
         AtomicInteger commits = new AtomicInteger();
         DataSource lossy = losingAnswers(commits, 1);
