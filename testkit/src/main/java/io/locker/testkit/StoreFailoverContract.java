@@ -13,9 +13,11 @@ import io.locker.testkit.check.ResourceAccess;
 import io.locker.testkit.check.TokenOrder;
 import io.locker.testkit.process.RetryingClientOpener;
 import io.locker.testkit.resource.MemoryFencedResource;
+import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.TestCluster;
 import io.locker.testkit.server.TestServer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -26,6 +28,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +41,7 @@ public abstract class StoreFailoverContract {
     private final MemoryFencedResource resource = new MemoryFencedResource();
     private final Queue<ObservedHold> holds = new ConcurrentLinkedQueue<>();
     private final Map<String, Long> lastGrants = new ConcurrentHashMap<>();
+    private final List<List<FaultProxy>> proxies = new ArrayList<>();
     private volatile boolean ending;
 
     /** For the backend's own tests to extend. */
@@ -57,9 +61,9 @@ public abstract class StoreFailoverContract {
             for (int round = 0; round < 3; round++) {
                 TestServer leader = cluster.leader();
                 leader.kill();
-                awaitEverybody(cluster, RECOVERY);
+                awaitClients(CLIENTS, RECOVERY);
                 leader.restart();
-                awaitEverybody(cluster, RECOVERY);
+                awaitClients(CLIENTS, RECOVERY);
             }
         });
     }
@@ -85,11 +89,46 @@ public abstract class StoreFailoverContract {
         });
     }
 
+    @Test
+    final void clientsAreCutOffAndFrozenWhileLeadersDie() throws Exception {
+        underLoad(3, this::throughProxies, cluster -> {
+            for (List<FaultProxy> frozen : proxies.subList(0, 3)) {
+                proxies.forEach(client -> client.forEach(FaultProxy::cut));
+                awaitClients(CLIENTS, RECOVERY);
+
+                frozen.forEach(FaultProxy::freeze);
+                Await.letPass(LEASE);
+                awaitClients(CLIENTS - 1, RECOVERY.minus(LEASE));
+
+                TestServer leader = cluster.leader();
+                leader.kill();
+                frozen.forEach(FaultProxy::thaw);
+                awaitClients(CLIENTS, RECOVERY);
+                leader.restart();
+            }
+        });
+    }
+
+    /** Returns the address for one more client, with a proxy of its own in front of each server. */
+    private String throughProxies(TestCluster cluster) {
+        List<FaultProxy> own = cluster.ports().stream().map(FaultProxy::new).toList();
+        proxies.add(own);
+        return cluster.url(own.stream().map(FaultProxy::port).toList());
+    }
+
     private void underLoad(int size, Consumer<TestCluster> harm) throws ExecutionException {
+        underLoad(size, TestCluster::url, harm);
+    }
+
+    private void underLoad(int size, Function<TestCluster, String> address, Consumer<TestCluster> harm)
+            throws ExecutionException {
         ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);
         try (TestCluster cluster = startCluster(size)) {
             List<Future<Boolean>> clients = IntStream.range(0, CLIENTS)
-                    .mapToObj(i -> threads.submit(() -> work(cluster.url(), "client" + i)))
+                    .mapToObj(i -> {
+                        String url = address.apply(cluster);
+                        return threads.submit(() -> work(url, "client" + i));
+                    })
                     .toList();
             awaitEverybody(cluster, Duration.ofMinutes(1));
             harm.accept(cluster);
@@ -100,6 +139,7 @@ public abstract class StoreFailoverContract {
         } finally {
             ending = true;
             threads.shutdownNow();
+            proxies.forEach(client -> client.forEach(FaultProxy::close));
         }
         assertThat(MutualExclusion.atResource(resource.accesses())).isEmpty();
         assertThat(MutualExclusion.inTime(List.copyOf(holds))).isEmpty();
@@ -109,14 +149,19 @@ public abstract class StoreFailoverContract {
     /** The time counts from the moment at which the cluster has a leader. */
     private void awaitEverybody(TestCluster cluster, Duration atMost) {
         TestServer unused = cluster.leader();
+        awaitClients(CLIENTS, atMost);
+    }
+
+    /** Waits until so many clients have had the lock from now on. */
+    private void awaitClients(int count, Duration atMost) {
         long since = System.nanoTime();
         Await.until(
                 atMost,
-                "every client has had the lock again",
+                count + " clients have had the lock again",
                 () -> lastGrants.values().stream()
                                 .filter(granted -> granted - since > 0)
                                 .count()
-                        == CLIENTS);
+                        >= count);
     }
 
     private boolean work(String url, String who) throws InterruptedException {

@@ -46,11 +46,28 @@ public final class TestCluster implements AutoCloseable {
      * @return a URL with all servers
      */
     public String url() {
-        return servers.get(0).url()
-                + servers.stream()
-                        .skip(1)
-                        .map(server -> ",127.0.0.1:" + server.port())
-                        .collect(Collectors.joining());
+        return url(ports());
+    }
+
+    /**
+     * Returns how a client reaches the cluster at other ports, such as those of proxies.
+     *
+     * @param ports one port on the loopback address for each server
+     * @return a URL with these ports
+     */
+    public String url(List<Integer> ports) {
+        TestServer first = servers.get(0);
+        String hosts = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
+        return first.url().replace("127.0.0.1:" + first.port(), hosts);
+    }
+
+    /**
+     * Returns where the servers listen for clients.
+     *
+     * @return one port for each server
+     */
+    public List<Integer> ports() {
+        return servers.stream().map(TestServer::port).toList();
     }
 
     @Override
