@@ -10,6 +10,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
+import io.locker.api.MergeOptions;
 import io.locker.api.NotPermittedException;
 import io.locker.api.Release;
 import io.locker.testkit.Await;
@@ -128,6 +129,7 @@ class NisLockTest {
         refused(() -> ann.election("no"), "has exclusive locks only");
         refused(() -> ann.lock("no").takeTicket(), "keeps no queue");
         refused(() -> ann.singleFlight("no"), "keeps no queue");
+        refused(() -> ann.mergePoint("no", MergeOptions.text(), batch -> {}), "keeps no queue");
         try (Hold hold = ann.lock("no").tryAcquire().orElseThrow()) {
             refused(() -> hold.downgrade(LockMode.SHARED), "has exclusive locks only");
             refused(() -> hold.attach("value", Duration.ofHours(1)), "has no time of its own");

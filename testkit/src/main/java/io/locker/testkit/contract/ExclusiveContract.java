@@ -3,7 +3,6 @@ package io.locker.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
@@ -202,14 +201,6 @@ abstract class ExclusiveContract extends ContractPart {
             Await.get(outcome);
         }
         assertThat(counter[0]).isEqualTo(200);
-    }
-
-    /** Virtual threads by reflection, because the code is for Java 17. */
-    private static ThreadFactory virtualThreads() throws ReflectiveOperationException {
-        assumeTrue(Runtime.version().feature() >= 21, "This Java has no virtual threads.");
-        Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
-        Class<?> type = Class.forName("java.lang.Thread$Builder");
-        return (ThreadFactory) type.getMethod("factory").invoke(builder);
     }
 
     @Test

@@ -182,6 +182,15 @@ public abstract class LockContract {
     }
 
     @Nested
+    @RunsOnEveryBackend
+    class SingleFlights extends SingleFlightContract {
+        @Override
+        ContractFixture fixture() {
+            return fixture;
+        }
+    }
+
+    @Nested
     class KeptLocks extends KeptLockContract {
         @Override
         ContractFixture fixture() {

@@ -14,7 +14,6 @@ import io.locker.api.MergeOptions;
 import io.locker.api.MergePoint;
 import io.locker.api.MergedOperation;
 import io.locker.api.OperationFailedException;
-import io.locker.api.SingleFlight;
 import io.locker.testkit.Await;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
@@ -29,7 +28,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
 import org.junit.jupiter.api.Test;
 
 /** Whoever has the turn does the work of all that wait, each gets his own result, and nothing is lost. */
@@ -284,30 +284,21 @@ abstract class MergeContract extends ContractPart {
     }
 
     @Test
-    void oneComputesForAll() throws Exception {
-        AtomicInteger computations = new AtomicInteger();
-        CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
-        List<CompletableFuture<String>> all = new ArrayList<>();
-        for (int i = 0; i < 4; i++) {
-            Client client = fixture().client("asks-" + i);
-            SingleFlight<String> flight = client.locker().singleFlight(fixture().name());
-            all.add(fixture()
-                    .start(() -> flight.get(() -> {
-                        computations.incrementAndGet();
-                        Await.get(mayEnd);
-                        return "the result";
-                    })));
+    void virtualThreadsSubmitLikeAnyOther() throws Exception {
+        ThreadFactory virtual = virtualThreads();
+        MergePoint<Integer, Integer> point = point(fixture().client("a"), sum);
+        List<FutureTask<Integer>> callers = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            FutureTask<Integer> caller = new FutureTask<>(() -> point.submit(1));
+            callers.add(caller);
+            virtual.newThread(caller).start();
         }
-        Client looks = fixture().client("looks");
-        fixture().awaitWaiters(looks, 3);
-        assertThat(looks.locker().lock(fixture().name()).inspect().waiters())
-                .allMatch(waiter -> waiter.purpose().equals("single flight"));
 
-        mayEnd.complete(true);
-
-        for (CompletableFuture<String> one : all) {
-            assertThat(Await.get(one)).isEqualTo("the result");
+        Set<Integer> results = new HashSet<>();
+        for (FutureTask<Integer> caller : callers) {
+            results.add(Await.get(caller));
         }
-        assertThat(computations).hasValue(1);
+        assertThat(results).hasSize(200);
+        assertThat(sum.sum()).isEqualTo(200);
     }
 }

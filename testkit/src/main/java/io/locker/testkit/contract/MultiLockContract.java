@@ -82,6 +82,24 @@ abstract class MultiLockContract extends ContractPart {
     }
 
     @Test
+    void aCircleOfTwoClientsIsFoundOrEndsAtTheDeadline() throws Exception {
+        Client x = fixture().client("x");
+        Client y = fixture().client("y");
+        AcquireOptions patient = within(Await.EVENTUALLY).actor("request 1");
+        AcquireOptions hasty = within(Duration.ofMillis(200)).actor("request 2");
+        Hold left = x.lock(a()).acquire(patient);
+        Hold right = y.lock(b()).acquire(within(Await.SOON).actor("request 2"));
+        Ticket waiting = x.lock(b()).takeTicket(patient);
+
+        assertThatThrownBy(() -> y.lock(a()).acquire(hasty))
+                .isInstanceOfAny(DeadlockException.class, LockTimeoutException.class);
+
+        right.release();
+        waiting.await().release();
+        left.release();
+    }
+
+    @Test
     @DetectsKnownFault({"F3", "U20"})
     void anAttemptThatFailsTakesNothing() throws Exception {
         Client client = fixture().client("x");
