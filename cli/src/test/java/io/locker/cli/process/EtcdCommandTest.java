@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.server.EtcdLaunchConfig;
 import io.locker.testkit.server.TestServers;
+import java.io.IOException;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,11 @@ final class EtcdCommandTest extends ServerBackendCommandTest {
     @Override
     String at() {
         return address;
+    }
+
+    @Test
+    void itsLibrariesAreLoadedOnlyWhenTheyAreNeeded() throws IOException {
+        assertLoadedOnlyHere("com.fasterxml.jackson.");
     }
 
     @Test

@@ -6,16 +6,12 @@ import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -69,20 +65,7 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
 
     @Test
     void theDriverIsLoadedOnlyWhenItIsNeeded() throws IOException {
-        assertThat(loaded("ls", "--at", "file:" + file("locks"))).noneMatch(line -> line.contains("org.postgresql."));
-        assertThat(loaded("ls", "--at", at())).anyMatch(line -> line.contains("org.postgresql."));
-    }
-
-    private List<String> loaded(String... words) throws IOException {
-        Path log = file("loaded");
-        List<String> command = new ArrayList<>(Installation.shared().command());
-        command.addAll(List.of(words));
-        TestProcess run = start(
-                command,
-                Map.of("LOCKER_JAVA_OPTIONS", "-Xlog:class+load:file=" + log),
-                Redirect.from(new java.io.File("/dev/null")));
-        assertThat(run.exitCode()).isZero();
-        return Files.readAllLines(log);
+        assertLoadedOnlyHere("org.postgresql.");
     }
 
     private static void assertFails(TestProcess run, int code, String sentence) {

@@ -2,6 +2,13 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What the command does at every server in the same way: only the address is another. */
@@ -31,6 +38,24 @@ abstract class ServerBackendCommandTest extends CommandTest {
         assertThat(holder.exitCode()).isEqualTo(79);
         assertThat(exitCodeOf("wait", "--timeout", "10s", "b")).isZero();
         assertThat(run("--no-wait", "b", "--", "true").exitCode()).isZero();
+    }
+
+    /** Checks that the command loads classes of a package for this backend, and none for {@code file:}. */
+    final void assertLoadedOnlyHere(String prefix) throws IOException {
+        assertThat(loaded("ls", "--at", "file:" + file("locks"))).noneMatch(line -> line.contains(prefix));
+        assertThat(loaded("ls", "--at", at())).anyMatch(line -> line.contains(prefix));
+    }
+
+    private List<String> loaded(String... words) throws IOException {
+        Path log = file("loaded");
+        List<String> command = new ArrayList<>(Installation.shared().command());
+        command.addAll(List.of(words));
+        TestProcess run = start(
+                command,
+                Map.of("LOCKER_JAVA_OPTIONS", "-Xlog:class+load:file=" + log),
+                Redirect.from(new java.io.File("/dev/null")));
+        assertThat(run.exitCode()).isZero();
+        return Files.readAllLines(log);
     }
 
     private int exitCodeOf(String... words) {

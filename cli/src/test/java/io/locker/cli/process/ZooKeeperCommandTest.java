@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.server.TestServers;
 import io.locker.testkit.server.ZooKeeperLaunchConfig;
+import java.io.IOException;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,11 @@ final class ZooKeeperCommandTest extends ServerBackendCommandTest {
     @Override
     String at() {
         return address;
+    }
+
+    @Test
+    void itsLibrariesAreLoadedOnlyWhenTheyAreNeeded() throws IOException {
+        assertLoadedOnlyHere("org.apache.zookeeper.");
     }
 
     @Test
