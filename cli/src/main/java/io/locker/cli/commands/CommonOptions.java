@@ -2,6 +2,7 @@ package io.locker.cli.commands;
 
 import io.locker.Locker;
 import io.locker.cli.support.CliLockerFactory;
+import io.locker.cli.support.Terminal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -27,6 +28,15 @@ final class CommonOptions {
     /** The backend as it may be shown to people. */
     String shown() {
         return CliLockerFactory.displayAddress(at);
+    }
+
+    /** For commands that only look: if no store is at the given path, says so and returns true. */
+    boolean reportMissingStore() {
+        boolean isMissing = CliLockerFactory.wouldCreateStoreAtGivenPath(at);
+        if (isMissing) {
+            Terminal.say("No store of locks is at this path; check the address. place=" + shown());
+        }
+        return isMissing;
     }
 
     Locker open() {

@@ -42,6 +42,10 @@ final class ListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintStream out = Terminal.out();
+        if (where.reportMissingStore()) {
+            out.print(json ? "[]\n" : "");
+            return ExitCode.OK;
+        }
         try (Locker locker = where.open()) {
             out.print(json ? "[" : "");
             list(locker, out);

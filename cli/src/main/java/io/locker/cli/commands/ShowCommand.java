@@ -2,8 +2,11 @@ package io.locker.cli.commands;
 
 import io.locker.Locker;
 import io.locker.api.LockInfo;
+import io.locker.api.LockName;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Terminal;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,11 +27,17 @@ final class ShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String checked = LockNames.checked(name);
-        try (Locker locker = where.open()) {
-            LockInfo info = locker.lock(checked).inspect();
-            Terminal.out().println(json ? LockJson.of(info) : LockText.page(info));
-        }
+        LockInfo info = inspect(LockNames.checked(name));
+        Terminal.out().println(json ? LockJson.of(info) : LockText.page(info));
         return ExitCode.OK;
+    }
+
+    private LockInfo inspect(String checked) {
+        if (where.reportMissingStore()) {
+            return new LockInfo(new LockName(checked), 0, List.of(), List.of(), Optional.empty());
+        }
+        try (Locker locker = where.open()) {
+            return locker.lock(checked).inspect();
+        }
     }
 }

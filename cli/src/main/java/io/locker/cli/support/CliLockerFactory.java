@@ -58,6 +58,22 @@ public final class CliLockerFactory {
         }
     }
 
+    /**
+     * Says whether {@link #open} would create a store at a path that the user gave, and may have mistyped.
+     *
+     * @param at as for {@link #address}
+     * @return false for {@code file:} without a path, and for all other backends
+     * @throws CommandException if the address makes no sense
+     */
+    public static boolean wouldCreateStoreAtGivenPath(@Nullable String at) {
+        BackendUri uri = read(address(at));
+        try {
+            return uri.scheme().equals("file") && !uri.rest().isEmpty() && FileBackendProvider.wouldCreateStore(uri);
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()));
+        }
+    }
+
     private static boolean lacksTlsFile(BackendUri uri) {
         return Stream.of("ca", "cert", "key", "keyStore")
                 .flatMap(parameter -> uri.file(parameter).stream())

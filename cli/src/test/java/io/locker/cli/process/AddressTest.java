@@ -59,5 +59,6 @@ final class AddressTest extends CommandTest {
 
         assertThat(run.exitCode()).isEqualTo(78);
         assertThat(run.err()).contains("to the letter").contains("leadsTo=" + file("home/locks"));
+        assertThat(at("file:~/locks", "ls").exitCode()).isEqualTo(78);
     }
 }

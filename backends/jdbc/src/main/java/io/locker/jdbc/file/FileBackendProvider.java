@@ -3,6 +3,8 @@ package io.locker.jdbc.file;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -41,5 +43,26 @@ public final class FileBackendProvider implements BackendProvider {
      */
     public static Path directory(BackendUri uri) {
         return FileAddress.of(uri).directory();
+    }
+
+    /**
+     * Says whether opening an address would create a store. Creates nothing itself.
+     *
+     * @param uri a {@code file:} address
+     * @return false if a store is there, or if none can be created there, so that opening fails and says why
+     * @throws IllegalArgumentException if opening would refuse the address
+     */
+    public static boolean wouldCreateStore(BackendUri uri) {
+        FileAddress location = FileAddress.of(uri);
+        LiteralPathDirectoryCheck.refuse(uri, location);
+        Path existing = location.database();
+        while (existing != null && !Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = existing.getParent();
+        }
+        return existing != null
+                && !existing.equals(location.database())
+                && Files.isDirectory(existing)
+                && Files.isWritable(existing)
+                && Files.isExecutable(existing);
     }
 }

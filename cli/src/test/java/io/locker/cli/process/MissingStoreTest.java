@@ -1,0 +1,56 @@
+package io.locker.cli.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Commands that only look create nothing at a path that the user gave. */
+@Tag("one-java")
+final class MissingStoreTest extends CommandTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ls", "ls --json", "show a", "show --json a"})
+    void aLookPrintsWhatAnEmptyStoreWouldAndCreatesNone(String line) {
+        TestProcess missing = locker(line.split(" ", -1));
+
+        assertThat(missing.exitCode()).isZero();
+        assertThat(file("locks")).doesNotExist();
+        assertThat(missing.err())
+                .isEqualTo("locker: No store of locks is at this path; check the address. place=" + at() + "\n");
+
+        assertThat(run("other", "--", "true").exitCode()).isZero();
+        TestProcess empty = locker(line.split(" ", -1));
+
+        assertThat(empty.exitCode()).isZero();
+        assertThat(empty.err()).isEmpty();
+        assertThat(missing.out()).isEqualTo(empty.out());
+    }
+
+    @Test
+    void aDirectoryWithoutAStoreStaysEmpty() throws IOException {
+        TestProcess list = locker("ls", "--at", "file:" + Files.createDirectory(file("other")));
+
+        assertThat(list.exitCode()).isZero();
+        assertThat(file("other")).isEmptyDirectory();
+        assertThat(list.err()).contains("No store of locks");
+    }
+
+    @Test
+    void theUsualPlaceIsNoMistake() {
+        TestProcess list = start(
+                List.of(Installation.shared().command().get(0), "ls"),
+                Map.of("LOCKER_AT", "", "XDG_STATE_HOME", file("state").toString()),
+                Redirect.PIPE);
+
+        assertThat(list.exitCode()).isZero();
+        assertThat(list.err()).isEmpty();
+    }
+}
