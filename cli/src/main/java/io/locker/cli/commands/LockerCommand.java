@@ -9,6 +9,8 @@ import io.locker.spi.NearestName;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -44,6 +46,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
             HelpCommand.class
         })
 public final class LockerCommand implements Callable<Integer> {
+    /** What other tools call a command, by its name here. */
+    private static final Map<String, List<String>> SYNONYMS = Map.of(
+            "ls", List.of("list", "locks", "ps", "dir"),
+            "show", List.of("status", "stat", "info", "inspect", "describe", "get"),
+            "run", List.of("exec", "lock", "acquire"),
+            "unlock", List.of("release", "break", "rm", "delete"),
+            "watch", List.of("monitor", "follow", "tail"));
 
     /**
      * Runs any command but {@code run}.
@@ -86,9 +95,18 @@ public final class LockerCommand implements Callable<Integer> {
             List<String> known = visibleSubcommands(command).stream()
                     .map(CommandLine::getCommandName)
                     .toList();
-            return name + " does not know this command. command=" + word + NearestName.hint(word, known) + help;
+            return name + " does not know this command. command=" + word + commandHint(word, known) + help;
         }
         return String.valueOf(failure.getMessage()).replace('\n', ' ') + help;
+    }
+
+    /** A synonym goes before a name that is only spelled alike: {@code lock} does not mean {@code unlock}. */
+    private static String commandHint(String word, List<String> known) {
+        return known.stream()
+                .filter(name -> SYNONYMS.getOrDefault(name, List.of()).contains(word.toLowerCase(Locale.ROOT)))
+                .findFirst()
+                .map(name -> " nearest=" + name)
+                .orElseGet(() -> NearestName.hint(word, known));
     }
 
     private static boolean isOptionOfASubcommand(CommandLine command, String option) {

@@ -20,7 +20,12 @@ final class TypoTest {
         "run a redis://:secret@127.0.0.1:x -- true, next=redis://***",
         "show a redis://:secret@127.0.0.1:x, redis://***",
         "unlock a --force --reasn=secret, option=--reasn nearest=--reason",
-        "sever, command=sever nearest=server"
+        "sever, command=sever nearest=server",
+        "list, command=list nearest=ls",
+        "status a, command=status nearest=show",
+        "lock a, command=lock nearest=run",
+        "Release a, command=Release nearest=unlock",
+        "cluster list, command=list help="
     })
     void theMessageSaysWhatWasMeant(String line, String expected) throws Exception {
         List<String> command = new ArrayList<>(Installation.shared().command());
