@@ -15,6 +15,7 @@ import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.resource.ClientResources;
 import io.lettuce.core.resource.DefaultEventLoopGroupProvider;
 import io.lettuce.core.resource.DnsResolvers;
+import io.lettuce.core.resource.NettyCustomizer;
 import io.lettuce.core.resource.SocketAddressResolver;
 import io.lettuce.core.resource.ThreadFactoryProvider;
 import io.locker.api.BackendUnavailableException;
@@ -23,6 +24,7 @@ import io.locker.redis.RedisAddress.Login;
 import io.locker.redis.RedisAddress.Security;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
+import io.netty.channel.Channel;
 import io.netty.resolver.DefaultAddressResolverGroup;
 import io.netty.util.concurrent.DefaultEventExecutorGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -56,6 +58,7 @@ final class RedisConnector implements AutoCloseable {
 
     private final DefaultEventExecutorGroup aside = new DefaultEventExecutorGroup(1, THREADS.getThreadFactory("aside"));
     private final MaxClientsRefusalCounter clientLimit = new MaxClientsRefusalCounter();
+    private final SilentConnectionCounter silence = new SilentConnectionCounter();
     private final LettuceTimer timer;
     private final ClientResources resources;
     private final AsyncOnlyLettuceClient client;
@@ -79,7 +82,13 @@ final class RedisConnector implements AutoCloseable {
                 .threadFactoryProvider(THREADS)
                 .eventExecutorGroup(aside)
                 .timer(timer)
-                .nettyCustomizer(clientLimit)
+                .nettyCustomizer(new NettyCustomizer() {
+                    @Override
+                    public void afterChannelInitialized(Channel channel) {
+                        clientLimit.afterChannelInitialized(channel);
+                        silence.watch(channel);
+                    }
+                })
                 .addressResolverGroup(DefaultAddressResolverGroup.INSTANCE)
                 .socketAddressResolver(new ResolvedAddressLookup())
                 .commandLatencyRecorder(CommandLatencyRecorder.disabled())
@@ -133,21 +142,24 @@ final class RedisConnector implements AutoCloseable {
 
     /** Connects to one server, at whichever of its numbers answers. */
     RedisConnection connect(HostPort node, ConnectionRequest guest, long deadline) {
-        Throwable failure = null;
+        BackendUnavailableException failure = null;
         try {
             for (InetAddress number : InetAddress.getAllByName(node.host())) {
+                ResolvedAddress address = address(node, number, guest, deadline);
+                long silentBefore = silence.silentAt(address.found);
                 try {
-                    return open(address(node, number, guest, deadline), guest.hears(), deadline);
+                    return open(address, guest.hears(), deadline);
                 } catch (BrokenConnectionException e) {
-                    failure = failure == null ? e : failure;
+                    boolean wasSilent = silence.silentAt(address.found) > silentBefore;
+                    failure = failure == null ? RedisErrors.notConnected(e, node, security.tls(), wasSilent) : failure;
                 }
             }
         } catch (UnknownHostException e) {
-            failure = e;
+            throw RedisErrors.unreachable(e, node);
         } catch (RedisErrorReplyException e) {
             throw RedisErrors.refused(e, node);
         }
-        throw RedisErrors.unreachable(failure == null ? new UnknownHostException(node.host()) : failure, node);
+        throw failure == null ? RedisErrors.unreachable(new UnknownHostException(node.host()), node) : failure;
     }
 
     private ResolvedAddress address(HostPort node, InetAddress number, ConnectionRequest guest, long deadline) {

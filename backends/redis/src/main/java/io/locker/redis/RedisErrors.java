@@ -1,10 +1,13 @@
 package io.locker.redis;
 
 import io.lettuce.core.RedisCommandExecutionException;
+import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisConnectionException;
 import io.locker.api.BackendUnavailableException;
+import io.netty.handler.ssl.NotSslRecordException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -135,14 +138,55 @@ final class RedisErrors {
                 : BackendUnavailableException.lasting(message(refusal, address), refusal);
     }
 
+    /**
+     * Tells why no connection was made, with a hint where it looks as if only one side speaks TLS.
+     *
+     * @param tls whether this side does
+     * @param wasSilent whether the server accepted the connection and sent nothing
+     */
+    static BackendUnavailableException notConnected(Throwable why, Object address, boolean tls, boolean wasSilent) {
+        Throwable root = root(why);
+        if (root instanceof NotSslRecordException) {
+            return unreachable(
+                    "Redis cannot be reached: the server answers without TLS; try redis:// or the port for" + " TLS.",
+                    why,
+                    address);
+        }
+        if (wasSilent && tls) {
+            return unreachable(
+                    "Redis cannot be reached: the server accepts the connection and does not answer the TLS"
+                            + " handshake; if it has no TLS, try redis://.",
+                    why,
+                    address);
+        }
+        boolean timedOut = root instanceof TimeoutException || root instanceof RedisCommandTimeoutException;
+        if (wasSilent && !timedOut) {
+            return unreachable(
+                    "Redis cannot be reached: the server accepts the connection and closes it without an"
+                            + " answer; if it asks for TLS, try rediss://.",
+                    why,
+                    address);
+        }
+        return unreachable(why, address);
+    }
+
     static BackendUnavailableException unreachable(Throwable why, Object address) {
-        Throwable root = why;
+        return unreachable("Redis cannot be reached.", why, address);
+    }
+
+    private static BackendUnavailableException unreachable(String sentence, Throwable why, Object address) {
+        Throwable root = root(why);
+        return new BackendUnavailableException(
+                sentence + " address=" + address + " detail=" + root.getClass().getSimpleName() + ": "
+                        + root.getMessage(),
+                why);
+    }
+
+    private static Throwable root(Throwable failure) {
+        Throwable root = failure;
         while (root.getCause() != null) {
             root = root.getCause();
         }
-        return new BackendUnavailableException(
-                "Redis cannot be reached. address=" + address + " detail="
-                        + root.getClass().getSimpleName() + ": " + root.getMessage(),
-                why);
+        return root;
     }
 }

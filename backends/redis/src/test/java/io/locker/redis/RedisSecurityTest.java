@@ -3,6 +3,7 @@ package io.locker.redis;
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
@@ -18,6 +19,9 @@ import io.locker.testkit.server.TestCertificate;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -142,7 +146,41 @@ final class RedisSecurityTest {
 
             assertThatThrownBy(() -> Locker.open("rediss://127.0.0.1:" + server.port()))
                     .isInstanceOf(BackendUnavailableException.class)
-                    .hasMessageStartingWith("Redis cannot be reached.");
+                    .hasMessageStartingWith("Redis cannot be reached")
+                    .hasMessageContaining("if it has no TLS, try redis://");
+        }
+
+        @Test
+        void anAnswerInPlainTextIsToldAsSuch() throws IOException {
+            try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+                CompletableFuture<Throwable> opening = CompletableFuture.supplyAsync(
+                        () -> catchThrowable(
+                                () -> RedisTestStore.open("rediss://127.0.0.1:" + plain.getLocalPort(), Await.SOON)),
+                        task -> new Thread(task).start());
+                try (Socket client = plain.accept()) {
+                    client.getOutputStream().write(RedisKeys.bytes("-ERR unknown command\r\n"));
+
+                    assertThat(opening.join()).hasMessageContaining("answers without TLS; try redis://");
+                }
+            }
+        }
+
+        @Test
+        void aServerWithTlsAloneIsToldOf() {
+            TestServer server = start(certified("san=ip:127.0.0.1"));
+
+            assertThatThrownBy(() -> RedisTestStore.open("redis://127.0.0.1:" + server.port(), Await.SOON))
+                    .isInstanceOf(BackendUnavailableException.class)
+                    .hasMessageContaining("if it asks for TLS, try rediss://");
+        }
+
+        @Test
+        void aClosedPortIsNotBlamedOnTls() {
+            TestServer server = start(RedisLaunchConfig.PLAIN);
+            server.kill();
+
+            assertThatThrownBy(() -> Locker.open("rediss://127.0.0.1:" + server.port()))
+                    .hasMessageStartingWith("Redis cannot be reached. address=");
         }
 
         @Test
