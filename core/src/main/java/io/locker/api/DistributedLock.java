@@ -190,6 +190,9 @@ public interface DistributedLock {
      * included: somebody else may hold the lock by then. The thread stays inside as often as it was until it has
      * unlocked; after that it may lock anew, and gets a new grant.
      *
+     * <p>{@link Lock#lock()} goes on waiting after an interrupt, except on the client's callback thread. There it
+     * throws an {@link IllegalStateException}; the lock is not taken, and the thread stays interrupted.
+     *
      * @return a new view, with a memory of its own of who has entered
      */
     Lock asJucLock();

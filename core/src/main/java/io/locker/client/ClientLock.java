@@ -141,7 +141,7 @@ final class ClientLock implements DistributedLock {
 
     @Override
     public Lock asJucLock() {
-        return new JucLock(this, AcquireOptions.defaults());
+        return new JucLock(this, AcquireOptions.defaults(), client.threads()::isCallbackThread);
     }
 
     @Override
@@ -151,12 +151,12 @@ final class ClientLock implements DistributedLock {
             throw new IllegalArgumentException(
                     "The methods of a Lock say how to wait; its options cannot. name=" + name.value());
         }
-        return new JucLock(this, options);
+        return new JucLock(this, options, client.threads()::isCallbackThread);
     }
 
     @Override
     public ReadWriteLock asJucReadWriteLock() {
-        return JucLock.readWrite(new ClientLock(client, name, LockMode.EXCLUSIVE));
+        return JucLock.readWrite(new ClientLock(client, name, LockMode.EXCLUSIVE), client.threads()::isCallbackThread);
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,7 @@ public final class JucLock implements Lock {
 
     private final DistributedLock lock;
     private final AcquireOptions options;
+    private final BooleanSupplier isCallbackThread;
     private final Map<Thread, Entry> entries;
 
     /** What a thread holds, and how often it has entered to read and to write. Touched by that thread only. */
@@ -51,14 +53,20 @@ public final class JucLock implements Lock {
      *
      * @param lock what to take
      * @param options how to hold it
+     * @param isCallbackThread whether the caller is the thread that completes the futures of the lock's client
      */
-    public JucLock(DistributedLock lock, AcquireOptions options) {
-        this(lock, options, new ConcurrentHashMap<>());
+    public JucLock(DistributedLock lock, AcquireOptions options, BooleanSupplier isCallbackThread) {
+        this(lock, options, isCallbackThread, new ConcurrentHashMap<>());
     }
 
-    private JucLock(DistributedLock lock, AcquireOptions options, Map<Thread, Entry> entries) {
+    private JucLock(
+            DistributedLock lock,
+            AcquireOptions options,
+            BooleanSupplier isCallbackThread,
+            Map<Thread, Entry> entries) {
         this.lock = lock;
         this.options = options;
+        this.isCallbackThread = isCallbackThread;
         this.entries = entries;
     }
 
@@ -66,11 +74,13 @@ public final class JucLock implements Lock {
      * Makes two views that share one hold for each thread.
      *
      * @param exclusive what writers take
+     * @param isCallbackThread whether the caller is the thread that completes the futures of the lock's client
      * @return the views
      */
-    public static ReadWriteLock readWrite(DistributedLock exclusive) {
-        JucLock write = new JucLock(exclusive, AcquireOptions.defaults());
-        return new ReadWriteView(new JucLock(exclusive.shared(), write.options, write.entries), write);
+    public static ReadWriteLock readWrite(DistributedLock exclusive, BooleanSupplier isCallbackThread) {
+        JucLock write = new JucLock(exclusive, AcquireOptions.defaults(), isCallbackThread);
+        return new ReadWriteView(
+                new JucLock(exclusive.shared(), write.options, isCallbackThread, write.entries), write);
     }
 
     private boolean reads() {
@@ -135,6 +145,12 @@ public final class JucLock implements Lock {
             enter(lock.acquire(options));
         } catch (InterruptedException e) {
             try {
+                if (isCallbackThread.getAsBoolean()) {
+                    throw new IllegalStateException(
+                            "An interrupted callback would wait for its own thread; use acquireAsync() there. name="
+                                    + lock.name().value(),
+                            e);
+                }
                 enter(lock.acquireAsync(options).join());
             } catch (CompletionException failure) {
                 throw failure.getCause() instanceof RuntimeException known ? known : failure;

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -136,6 +137,26 @@ final class HangingRequestTest {
                     .cause()
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("use onTurn()");
+        }
+    }
+
+    @Test
+    void anInterruptedCallbackMayNotWaitInLock() throws Exception {
+        try (Hold hold = locker.lock("a").acquire()) {
+            Lock view = locker.lock("b").asJucLock();
+            FutureTask<Boolean> staysInterrupted = new FutureTask<>(() -> {
+                Thread.currentThread().interrupt();
+                assertThatThrownBy(view::lock)
+                        .isInstanceOf(IllegalStateException.class)
+                        .hasMessageContaining("use acquireAsync()");
+                return Thread.interrupted();
+            });
+
+            hold.onDanger(LEASE, staysInterrupted);
+            time.advance(Duration.ZERO);
+
+            assertThat(staysInterrupted.get(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(locker.lock("b").inspect().isFree()).isTrue();
         }
     }
 
