@@ -2,15 +2,15 @@ package io.locker.server.raft;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.WALRecoveryMode;
 
 /** How the entries are kept on the disk. */
 final class RocksSettings {
-    private static final AtomicBoolean APPLIED = new AtomicBoolean();
     private static final long WAL_BYTES = 256L << 20;
+
+    private static boolean applied;
 
     private RocksSettings() {}
 
@@ -19,8 +19,8 @@ final class RocksSettings {
      * is not opened; one that is torn at the end was not, and {@link TornRecordRepair} has cut it off. (The default
      * would open the log and leave out everything behind the damage, as if it had never been acknowledged.)
      */
-    static void apply() {
-        if (!APPLIED.compareAndSet(false, true)) {
+    static synchronized void apply() {
+        if (applied) {
             return;
         }
         RocksLibrary.load();
@@ -30,5 +30,6 @@ final class RocksSettings {
         options.setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
         options.setKeepLogFileNum(4);
         StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options);
+        applied = true;
     }
 }

@@ -1,0 +1,64 @@
+package io.locker.server.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import com.alipay.sofa.jraft.util.StorageOptionsFactory;
+import io.locker.testkit.Await;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.NativeLibraryLoader;
+import org.rocksdb.WALRecoveryMode;
+
+final class RocksSettingsTest {
+
+    /** A process in which a second thread comes while the first is held up in loading the library. */
+    static final class TwoThreads {
+        private TwoThreads() {}
+
+        public static void main(String[] args) throws Exception {
+            FutureTask<Void> applying = new FutureTask<>(RocksSettings::apply, null);
+            Thread first = new Thread(RocksSettings::apply);
+            Thread second = new Thread(applying);
+            synchronized (NativeLibraryLoader.getInstance()) {
+                first.start();
+                Await.until("the first thread is held up", () -> first.getState() == Thread.State.BLOCKED);
+                second.start();
+                Await.until(
+                        "the second thread waits or is done",
+                        () -> second.getState() == Thread.State.BLOCKED || applying.isDone());
+                assertThat(applying).as("the second call").isNotDone();
+            }
+            applying.get();
+            assertThat(StorageOptionsFactory.getRocksDBOptions(null, RocksDBLogStorage.class)
+                            .walRecoveryMode())
+                    .isEqualTo(WALRecoveryMode.TolerateCorruptedTailRecords);
+        }
+    }
+
+    @Test
+    void aSecondThreadWaitsUntilTheSettingsAreApplied(@TempDir Path temporary) throws Exception {
+        Path output = temporary.resolve("output");
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djava.io.tmpdir=" + temporary,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        TwoThreads.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            Await.until(Duration.ofMinutes(1), "the process ends", () -> !process.isAlive());
+        } finally {
+            process.destroyForcibly();
+        }
+
+        assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+    }
+}
