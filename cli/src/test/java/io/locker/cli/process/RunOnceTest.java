@@ -25,6 +25,15 @@ final class RunOnceTest extends CommandTest {
         }
 
         @Test
+        void doesNotSkipARunWithoutTheOption() {
+            assertThat(job("5h", "echo ran").out()).isEqualTo("ran\n");
+            TestProcess plain = run("job", "--", "echo", "ran");
+            assertThat(plain.exitCode()).isZero();
+            assertThat(plain.out()).isEqualTo("ran\n");
+            assertThat(job("5h", "echo ran").err()).contains("Not run");
+        }
+
+        @Test
         void repeatsWhatHasFailed() {
             assertThat(job("5m", "exit 3").exitCode()).isEqualTo(3);
             assertThat(job("5m", "echo ran").out()).isEqualTo("ran\n");
