@@ -41,7 +41,7 @@ final class StoreLockDriver implements ClaimDriver {
     private final TimeSource time;
     private final CombiningMutex guard = new CombiningMutex(this::tell);
     private final StoreLockClient lockClient;
-    private final Map<ClaimId, ClaimHandle> handles = new ConcurrentHashMap<>();
+    private final Map<ClaimId, ClaimHandle> handles = new ConcurrentHashMap<>(1);
     private boolean busy;
     private boolean dropped;
     private @Nullable CompletableFuture<Boolean> answered;

@@ -14,15 +14,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The claims of a process: found as the backend knows them, as their owners know them, and by their lock. */
 final class ClaimIndex<C extends ProcessWideClaim> {
-    private final Map<ClaimId, C> byPlace = new LinkedHashMap<>();
-    private final Map<ClaimId, C> byOwner = new LinkedHashMap<>();
-    private final Map<LockName, Set<C>> byLock = new LinkedHashMap<>();
+    /** On a store each lock has an index of its own, mostly with one claim. */
+    private static final int FEW = 2;
+
+    private final Map<ClaimId, C> byPlace = new LinkedHashMap<>(FEW);
+    private final Map<ClaimId, C> byOwner = new LinkedHashMap<>(FEW);
+    private final Map<LockName, Set<C>> byLock = new LinkedHashMap<>(FEW);
 
     /** Takes a new claim of its first owner. */
     void add(C claim) {
         byPlace.put(claim.id, claim);
         byOwner.put(claim.owner.id(), claim);
-        byLock.computeIfAbsent(claim.name, absent -> new LinkedHashSet<>()).add(claim);
+        byLock.computeIfAbsent(claim.name, absent -> new LinkedHashSet<>(FEW)).add(claim);
     }
 
     /** Puts an owner at the end of the queue behind a claim. */

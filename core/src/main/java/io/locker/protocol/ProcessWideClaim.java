@@ -35,7 +35,7 @@ public abstract class ProcessWideClaim {
     final LockName name;
     final ClaimId id;
     final LockOperation.WaitMode waitMode;
-    final Deque<Claim> localQueue = new ArrayDeque<>();
+    final Deque<Claim> localQueue = new ArrayDeque<>(1);
     /** What the backend was asked for. */
     final Claim asked;
 
