@@ -2,6 +2,7 @@ package io.locker.server.raft;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
+import java.util.concurrent.locks.ReentrantLock;
 import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.WALRecoveryMode;
@@ -9,6 +10,8 @@ import org.rocksdb.WALRecoveryMode;
 /** How the entries are kept on the disk. */
 final class RocksSettings {
     private static final long WAL_BYTES = 256L << 20;
+
+    private static final ReentrantLock GUARD = new ReentrantLock();
 
     private static boolean applied;
 
@@ -19,10 +22,19 @@ final class RocksSettings {
      * is not opened; one that is torn at the end was not, and {@link TornRecordRepair} has cut it off. (The default
      * would open the log and leave out everything behind the damage, as if it had never been acknowledged.)
      */
-    static synchronized void apply() {
-        if (applied) {
-            return;
+    static void apply() {
+        GUARD.lock();
+        try {
+            if (!applied) {
+                register();
+                applied = true;
+            }
+        } finally {
+            GUARD.unlock();
         }
+    }
+
+    private static void register() {
         RocksLibrary.load();
         DBOptions options = StorageOptionsFactory.getDefaultRocksDBOptions();
         options.setWalRecoveryMode(WALRecoveryMode.TolerateCorruptedTailRecords);
@@ -30,6 +42,5 @@ final class RocksSettings {
         options.setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
         options.setKeepLogFileNum(4);
         StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options);
-        applied = true;
     }
 }

@@ -30,7 +30,7 @@ final class RocksSettingsTest {
                 second.start();
                 Await.until(
                         "the second thread waits or is done",
-                        () -> second.getState() == Thread.State.BLOCKED || applying.isDone());
+                        () -> second.getState() == Thread.State.WAITING || applying.isDone());
                 assertThat(applying).as("the second call").isNotDone();
             }
             applying.get();
