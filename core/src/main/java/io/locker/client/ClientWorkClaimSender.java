@@ -10,6 +10,7 @@ import io.locker.driver.BackendAdapter;
 import io.locker.driver.ClaimHandle;
 import io.locker.driver.LockInfoFactory;
 import io.locker.driver.SessionDriver;
+import io.locker.hold.ClaimWaits;
 import io.locker.hold.ClientHold;
 import io.locker.hold.HoldTerms;
 import io.locker.hold.LeakDetectingHold;
@@ -29,7 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Claims with work, by the operations that all claims of a client are made of. */
@@ -75,6 +78,12 @@ final class ClientWorkClaimSender implements WorkClaimSender {
     @Override
     public Executor workers() {
         return client.threads().workers();
+    }
+
+    @Override
+    public <T> T await(CompletableFuture<T> answer, Supplier<LockInfo> seen)
+            throws InterruptedException, ExecutionException {
+        return ClaimWaits.await(answer, client.threads(), seen);
     }
 
     @Override

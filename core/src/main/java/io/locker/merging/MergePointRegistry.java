@@ -91,7 +91,12 @@ public final class MergePointRegistry {
                 longest == null ? null : timeLimit(submission.answer(), limit, () -> added.queue.expire(submission));
         begin(added.queue, new Place(work.kind(), name));
         return new ResultWaiter(
-                name, submission.answer(), timeLimit, () -> added.queue.giveUp(submission), claims.callbacks());
+                name,
+                submission.answer(),
+                timeLimit,
+                () -> added.queue.giveUp(submission),
+                added.queue::others,
+                claims);
     }
 
     /** Waits for the computation that this process awaits, or has one claimed for. */
@@ -113,7 +118,7 @@ public final class MergePointRegistry {
         };
         CompletableFuture<?> unused = answer.whenComplete((outcome, failure) -> leave.run());
         begin(queue, new Place(work.kind(), name));
-        return new ResultWaiter(name, answer, timeLimit, leave, claims.callbacks());
+        return new ResultWaiter(name, answer, timeLimit, leave, queue::others, claims);
     }
 
     private static LockTimeoutException flightTimeout(MergeQueue queue) {

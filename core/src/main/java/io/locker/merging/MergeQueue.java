@@ -377,7 +377,16 @@ final class MergeQueue {
     /** Who was at the lock when this client saw it last. May ask the backend. */
     LockInfo seen() {
         WorkClaim claim = current();
-        return claim == null ? new LockInfo(name, 0, List.of(), List.of(), Optional.empty()) : claim.seen();
+        return claim == null ? nobody() : claim.seen();
+    }
+
+    /** The same, but nobody while the worker runs in this client: then nobody is in its way. */
+    LockInfo others() {
+        return isWorking() ? nobody() : seen();
+    }
+
+    private LockInfo nobody() {
+        return new LockInfo(name, 0, List.of(), List.of(), Optional.empty());
     }
 
     /** Whether the worker runs in this client. */

@@ -1,12 +1,13 @@
 package io.locker.merging;
 
+import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.OperationFailedException;
 import io.locker.api.OutcomeUnknownException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,14 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param answer completes on a thread that others need
  * @param timeLimit how long {@link #await} waits; null for no limit
  * @param leave says that this caller waits no more
- * @param callbacks where a program's stages run
+ * @param others who is at the lock, unless that is the worker of this client
+ * @param claims the client
  */
 record ResultWaiter(
         LockName name,
         CompletableFuture<OperationOutcome> answer,
         @Nullable TimeLimit timeLimit,
         Runnable leave,
-        Executor callbacks) {
+        Supplier<LockInfo> others,
+        WorkClaimSender claims) {
 
     /**
      * The end of a caller's time.
@@ -37,10 +40,10 @@ record ResultWaiter(
     /** Waits for the result; an interrupt ends the waiting. */
     String await() throws InterruptedException {
         try {
-            if (timeLimit != null && timeLimit.over().get() && !answer.isDone()) {
+            if (timeLimit != null && claims.await(timeLimit.over(), others) && !answer.isDone()) {
                 timeLimit.expire().run();
             }
-            return result(answer.get());
+            return result(claims.await(answer, others));
         } catch (InterruptedException e) {
             leave.run();
             throw e;
@@ -73,7 +76,7 @@ record ResultWaiter(
                         promise.completeExceptionally(e);
                     }
                 },
-                callbacks);
+                claims.callbacks());
         return promise;
     }
 

@@ -7,7 +7,9 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** How one client claims locks with work that whoever holds the lock may do for it: all that merging needs of it. */
 public interface WorkClaimSender {
@@ -56,6 +58,18 @@ public interface WorkClaimSender {
      * @return the executor
      */
     Executor callbacks();
+
+    /**
+     * Waits on a caller's thread. If that takes long and a hold of this process is in the way, the log is told.
+     *
+     * @param answer what to wait for
+     * @param seen who is at the lock
+     * @param <T> the type of the answer
+     * @return the answer
+     * @throws InterruptedException if the thread is interrupted
+     * @throws ExecutionException if the answer is a failure
+     */
+    <T> T await(CompletableFuture<T> answer, Supplier<LockInfo> seen) throws InterruptedException, ExecutionException;
 
     /** A claim with work. */
     interface WorkClaim {

@@ -23,9 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One lock with a queue, for several clients of one test: grants in order, and loses what the test says. */
@@ -229,6 +231,12 @@ final class FakeLock {
                 thread.setDaemon(true);
                 thread.start();
             };
+        }
+
+        @Override
+        public <T> T await(CompletableFuture<T> answer, Supplier<LockInfo> seen)
+                throws InterruptedException, ExecutionException {
+            return answer.get();
         }
 
         @Override

@@ -10,6 +10,8 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
+import io.locker.api.MergeOptions;
+import io.locker.api.MergePoint;
 import io.locker.api.MultiHold;
 import io.locker.api.Release;
 import io.locker.testkit.Await;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -230,6 +233,25 @@ class HoldLoggingTest {
 
         reader.close();
         Await.get(writer).close();
+    }
+
+    @Test
+    void aThreadThatSubmitsUnderItsOwnHoldIsLogged() throws Exception {
+        MergePoint<String, String> echo = client.mergePoint(
+                name, MergeOptions.text(), batch -> batch.operations().forEach(one -> one.settle(one.value())));
+        CompletableFuture<Hold> held = new CompletableFuture<>();
+        FutureTask<String> submits = new FutureTask<>(() -> {
+            held.complete(lock.acquire());
+            return echo.submit("work");
+        });
+        Thread thread = new Thread(submits, "confused");
+        thread.setDaemon(true);
+        thread.start();
+
+        assertThat(lines.awaitOne()).startsWith("A thread waits for a lock that it has taken itself.");
+
+        Await.get(held).close();
+        assertThat(Await.get(submits)).isEqualTo("work");
     }
 
     @Test
