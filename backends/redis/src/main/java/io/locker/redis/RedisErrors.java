@@ -148,7 +148,7 @@ final class RedisErrors {
         Throwable root = root(why);
         if (root instanceof NotSslRecordException) {
             return unreachable(
-                    "Redis cannot be reached: the server answers without TLS; try redis:// or the port for" + " TLS.",
+                    "Redis cannot be reached: the server answers without TLS; try redis:// or the port for TLS.",
                     why,
                     address);
         }

@@ -42,7 +42,8 @@ abstract class ServerBackendCommandTest extends CommandTest {
 
     /** Checks that the command loads classes of a package for this backend, and none for {@code file:}. */
     final void assertLoadedOnlyHere(String prefix) throws IOException {
-        assertThat(loaded("ls", "--at", "file:" + file("locks"))).noneMatch(line -> line.contains(prefix));
+        assertThat(loaded("run", "--at", "file:" + file("locks"), "a", "--", "true"))
+                .noneMatch(line -> line.contains(prefix));
         assertThat(loaded("ls", "--at", at())).anyMatch(line -> line.contains(prefix));
     }
 
