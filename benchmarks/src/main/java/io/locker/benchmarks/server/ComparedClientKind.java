@@ -1,5 +1,6 @@
 package io.locker.benchmarks.server;
 
+import io.locker.Locker;
 import io.locker.benchmarks.cluster.ComparedService;
 import java.util.Arrays;
 import java.util.List;
@@ -21,10 +22,14 @@ public enum ComparedClientKind {
     CURATOR(ComparedService.ZOOKEEPER, true),
     /** An ephemeral node, by ZooKeeper's own client. */
     ZOOKEEPER_NODE(ComparedService.ZOOKEEPER, false),
-    /** Locker's public API with the backend on etcd. */
+    /** Locker's public API with the backend on etcd, without kept locks. */
     LOCKER_ON_ETCD(ComparedService.ETCD, true),
-    /** Locker's public API with the backend on ZooKeeper. */
-    LOCKER_ON_ZOOKEEPER(ComparedService.ZOOKEEPER, true);
+    /** Locker's public API with the backend on ZooKeeper, without kept locks. */
+    LOCKER_ON_ZOOKEEPER(ComparedService.ZOOKEEPER, true),
+    /** Locker on etcd with its default options, which keep locks. */
+    KEPT_ON_ETCD(ComparedService.ETCD, true),
+    /** Locker on ZooKeeper with its default options. */
+    KEPT_ON_ZOOKEEPER(ComparedService.ZOOKEEPER, true);
 
     private final ComparedService service;
     private final boolean queues;
@@ -46,6 +51,7 @@ public enum ComparedClientKind {
     public ComparedLockClient open(String address) throws Exception {
         return switch (this) {
             case LOCKER_API, LOCKER_ON_ETCD, LOCKER_ON_ZOOKEEPER -> LockerLocks.open(service.title() + "://" + address);
+            case KEPT_ON_ETCD, KEPT_ON_ZOOKEEPER -> new LockerLocks(Locker.open(service.title() + "://" + address));
             case LOCKER_FUTURES -> LockerAsyncLocks.open(address);
             case LOCKER_LINE -> RawGrpcLocks.open(address);
             case ETCD_LOCK -> new EtcdLocks(EtcdClientWithLease.open(address));

@@ -13,7 +13,8 @@ class ComparedClientKindTest {
                         ComparedClientKind.LOCKER_LINE,
                         ComparedClientKind.ETCD_LOCK,
                         ComparedClientKind.ETCD_KEY,
-                        ComparedClientKind.LOCKER_ON_ETCD);
+                        ComparedClientKind.LOCKER_ON_ETCD,
+                        ComparedClientKind.KEPT_ON_ETCD);
     }
 
     @Test
