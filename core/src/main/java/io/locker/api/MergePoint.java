@@ -55,7 +55,7 @@ public interface MergePoint<O, R> {
      * @throws BackendUnavailableException if the backend could not be reached; nothing was changed, a retry is safe
      * @throws OutcomeUnknownException if the backend was lost while the operation waited there. The client asked again
      *     for one lease, with the same id. The operation may have been applied, or may be later; a new submission is
-     *     another operation
+     *     another operation. Also if the worker does not know whether it has applied its batch
      * @throws IllegalStateException if the worker of this name calls it, and so would wait for itself
      */
     R submit(O operation) throws InterruptedException;

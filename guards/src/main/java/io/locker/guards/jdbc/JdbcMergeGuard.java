@@ -6,7 +6,6 @@ import io.locker.api.MergePoint;
 import io.locker.api.MergedOperation;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.guards.Offer;
-import io.locker.guards.StaleTokenException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -134,8 +133,8 @@ public final class JdbcMergeGuard {
      * @param work what to do with the operations that were never applied
      * @param <O> what is submitted
      * @param <R> what comes of it
-     * @return the worker. It throws an {@link OutcomeUnknownException} if a batch failed, and the database could not be
-     *     asked whether this or an earlier holder has applied it
+     * @return the worker. It throws an {@link OutcomeUnknownException} if a batch failed, and the guard cannot tell
+     *     whether this or another holder has applied it. The cause says why, for example that the token is stale
      */
     public <O, R> MergePoint.Worker<O, R> worker(DataSource connections, Work<O, R> work) {
         return batch -> apply(connections, batch, work);
@@ -172,11 +171,9 @@ public final class JdbcMergeGuard {
                     batch.hold(),
                     connection ->
                             settleApplied(batch, lookUp(connection, batch)).isEmpty());
-        } catch (StaleTokenException e) {
-            throw e;
         } catch (Exception e) {
             OutcomeUnknownException unknown = new OutcomeUnknownException(
-                    "The batch failed, and the database cannot say whether an earlier holder has applied it. name="
+                    "The batch failed, and the guard cannot tell whether another holder has applied it. name="
                             + batch.hold().name().value() + " why=" + failure,
                     failure);
             unknown.addSuppressed(e);

@@ -111,7 +111,8 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
         worker().apply(FakeOperation.batch(SIX, operation("a", 1, 10)));
 
         assertThatThrownBy(() -> worker().apply(FakeOperation.batch(FIVE, operation("b", 1, 10))))
-                .isInstanceOf(StaleTokenException.class);
+                .isInstanceOf(OutcomeUnknownException.class)
+                .hasCauseInstanceOf(StaleTokenException.class);
         assertThat(get()).isEqualTo(10);
     }
 
@@ -138,7 +139,8 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
                 .hasMessage("planned");
 
         assertThatThrownBy(() -> worker().apply(FakeOperation.batch(FIVE, operation("a", 1, 10))))
-                .isInstanceOf(StaleTokenException.class);
+                .isInstanceOf(OutcomeUnknownException.class)
+                .hasCauseInstanceOf(StaleTokenException.class);
         assertThat(get()).isZero();
     }
 
