@@ -33,6 +33,9 @@ final class RabbitSnapshots {
     private @Nullable Snapshot newest;
     private long reach = FIRST_LOOK;
 
+    /** The offset of the oldest message when the search began. */
+    private long first;
+
     /** The offsets at which the present look began and goes on; below 0 before the first look. */
     private long begin = -1;
 
@@ -68,14 +71,14 @@ final class RabbitSnapshots {
      * @param end the offset of a message; what lies behind it is left out
      */
     Optional<Snapshot> newest(long end, long deadline) throws IOException {
-        long first = link.first();
         if (begin < 0) {
-            beginLook(first, end);
+            first = link.first();
+            beginLook(end);
         }
         readUpTo(end, deadline);
         while (newest == null && begin > first) {
             reach *= MORE;
-            beginLook(first, end);
+            beginLook(end);
             readUpTo(end, deadline);
         }
         Snapshot found = newest;
@@ -95,7 +98,7 @@ final class RabbitSnapshots {
     }
 
     /** Each look reads to the end: the parts of one snapshot may lie on both sides of where the last one began. */
-    private void beginLook(long first, long end) {
+    private void beginLook(long end) {
         begin = Math.max(first, end + 1 - reach);
         next = begin;
         incomplete.clear();

@@ -114,6 +114,8 @@ public class LogLockSubject implements LockSubject {
     private static final class Reader implements Follower {
         private static final ParticipantSettings SETTINGS = ParticipantSettings.of("looks-for-leftovers");
 
+        private static final int SEARCHES = 10;
+
         private final Replica replica;
         private final AtomicLong applied = new AtomicLong();
         private final AtomicBoolean overtaken = new AtomicBoolean();
@@ -126,15 +128,15 @@ public class LogLockSubject implements LockSubject {
 
         /** The search in a long log may need several attempts, which a participant makes too. */
         private static Optional<LogBackend.Snapshot> newest(LogBackend log) {
-            List<Optional<LogBackend.Snapshot>> found = new ArrayList<>();
-            Await.until(Await.EVENTUALLY, "the search for a snapshot ends", () -> {
+            for (int attempt = 1; ; attempt++) {
                 try {
-                    return found.add(log.newest());
+                    return log.newest();
                 } catch (BackendUnavailableException e) {
-                    return false;
+                    if (attempt == SEARCHES) {
+                        throw e;
+                    }
                 }
-            });
-            return found.get(0);
+            }
         }
 
         boolean readToTheEnd(LogBackend log) {
