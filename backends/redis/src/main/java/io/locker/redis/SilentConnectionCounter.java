@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.SocketAddress;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -14,8 +15,11 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SilentConnectionCounter {
     private final Map<SocketAddress, Long> silent = new ConcurrentHashMap<>();
 
+    private final Set<SocketAddress> answering = ConcurrentHashMap.newKeySet();
+
+    /** A server that has ever answered counts none: it speaks as this client does, and is only frozen or down. */
     long silentAt(SocketAddress server) {
-        return silent.getOrDefault(server, 0L);
+        return answering.contains(server) ? 0 : silent.getOrDefault(server, 0L);
     }
 
     /** Watches a channel that is not connected yet. */
@@ -29,7 +33,7 @@ final class SilentConnectionCounter {
 
             @Override
             public void channelRead(ChannelHandlerContext context, Object first) {
-                silent.merge(channel.remoteAddress(), -1L, Long::sum);
+                answering.add(channel.remoteAddress());
                 context.pipeline().remove(this);
                 context.fireChannelRead(first);
             }

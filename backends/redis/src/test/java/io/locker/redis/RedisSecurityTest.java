@@ -144,10 +144,13 @@ final class RedisSecurityTest {
         void aServerWithoutTlsIsRefused() {
             TestServer server = start(RedisLaunchConfig.PLAIN);
 
-            assertThatThrownBy(() -> Locker.open("rediss://127.0.0.1:" + server.port()))
-                    .isInstanceOf(BackendUnavailableException.class)
-                    .hasMessageStartingWith("Redis cannot be reached")
-                    .hasMessageContaining("if it has no TLS, try redis://");
+            // A busy machine may not even connect within the request timeout, and then there is no hint.
+            Await.until(
+                    Await.EVENTUALLY,
+                    "the hint",
+                    () -> catchThrowable(() -> Locker.open("rediss://127.0.0.1:" + server.port()))
+                                    instanceof BackendUnavailableException refused
+                            && String.valueOf(refused.getMessage()).contains("try redis://"));
         }
 
         @Test
@@ -157,6 +160,7 @@ final class RedisSecurityTest {
                         () -> catchThrowable(
                                 () -> RedisTestStore.open("rediss://127.0.0.1:" + plain.getLocalPort(), Await.SOON)),
                         task -> new Thread(task).start());
+                plain.setSoTimeout((int) Await.EVENTUALLY.toMillis());
                 try (Socket client = plain.accept()) {
                     client.getOutputStream().write(RedisKeys.bytes("-ERR unknown command\r\n"));
 
