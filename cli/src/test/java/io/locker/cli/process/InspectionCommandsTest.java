@@ -44,6 +44,7 @@ final class InspectionCommandsTest extends CommandTest {
 
         @Test
         void isEmptyWhenThereIsNothing() {
+            assertThat(run("other", "--", "true").exitCode()).isZero();
             TestProcess text = locker("ls");
             assertThat(text.exitCode()).isZero();
             assertThat(text.out()).isEmpty();
@@ -85,6 +86,7 @@ final class InspectionCommandsTest extends CommandTest {
 
         @Test
         void tellsThatALockIsFree() {
+            assertThat(run("other", "--", "true").exitCode()).isZero();
             TestProcess show = locker("show", "a");
             assertThat(show.exitCode()).isZero();
             assertThat(show.out()).isEqualTo("a\n  free\n");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Commands that only look create nothing at a path that the user gave. */
+/** {@code ls} and {@code show} create nothing at a path that the user gave. */
 @Tag("one-java")
 final class MissingStoreTest extends CommandTest {
 
