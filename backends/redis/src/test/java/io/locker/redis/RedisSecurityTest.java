@@ -155,7 +155,7 @@ final class RedisSecurityTest {
 
         @Test
         void anAnswerInPlainTextIsToldAsSuch() throws IOException {
-            try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 CompletableFuture<Throwable> opening = CompletableFuture.supplyAsync(
                         () -> catchThrowable(
                                 () -> RedisTestStore.open("rediss://127.0.0.1:" + plain.getLocalPort(), Await.SOON)),
