@@ -163,7 +163,7 @@ public final class ClientThreads {
     }
 
     /** Says whether the task will be run: after the end it is not. */
-    private static boolean execute(ThreadPoolExecutor pool, Runnable task) {
+    static boolean execute(ThreadPoolExecutor pool, Runnable task) {
         try {
             pool.execute(task);
             return true;
@@ -171,6 +171,8 @@ public final class ClientThreads {
             if (!pool.isShutdown()) {
                 throw e;
             }
+            // Tasks may have queued behind the thread that was being made for this one, and the pool starts no other.
+            boolean unused = pool.prestartCoreThread();
             return false;
         }
     }
