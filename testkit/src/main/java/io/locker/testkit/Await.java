@@ -86,21 +86,22 @@ public final class Await {
     }
 
     /**
-     * Watches that a condition holds all the time.
+     * Watches that a condition holds all the time. Afterwards the time has passed on {@link PauseFreeTime} too.
      *
      * @param during how long to watch
      * @param what what must hold, for the message
      * @param condition what must stay true
      */
     public static void always(Duration during, String what, BooleanSupplier condition) {
-        long begin = System.nanoTime();
+        TimeSource clock = PauseFreeTime.INSTANCE;
+        long begin = clock.nanos();
         do {
             if (!condition.getAsBoolean()) {
                 throw new AssertionError("What must hold all the time did not. what=" + what + " after="
-                        + Duration.ofNanos(System.nanoTime() - begin).toMillis() + "ms");
+                        + Duration.ofNanos(clock.nanos() - begin).toMillis() + "ms");
             }
             LockSupport.parkNanos(WATCH_NANOS);
-        } while (System.nanoTime() - begin < during.toNanos());
+        } while (clock.nanos() - begin < during.toNanos());
     }
 
     /**

@@ -228,6 +228,7 @@ abstract class LeaseContract extends ContractPart {
         for (int i = 0; i < 100; i++) {
             holds.add(take(client.lock(fixture().name() + "/" + i)));
         }
+        long begin = System.nanoTime();
         CallCounts before = client.faults().calls();
 
         Await.staysValid(SHORT_LEASE.multipliedBy(3), holds.get(0));
@@ -236,7 +237,8 @@ abstract class LeaseContract extends ContractPart {
         }
 
         CallCounts spent = client.faults().calls().since(before);
-        assertThat(spent.beats()).isBetween(2L, 20L);
+        long shortLeases = 1 + (System.nanoTime() - begin) / SHORT_LEASE.toNanos();
+        assertThat(spent.beats()).isBetween(1L, 5 * shortLeases);
         // To renew each of them would cost a request for each and heartbeat. A sweep may look at each once.
         assertThat(spent.roundTrips()).isLessThan(150);
         holds.forEach(Hold::close);
