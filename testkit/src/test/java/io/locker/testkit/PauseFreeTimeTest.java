@@ -15,15 +15,29 @@ final class PauseFreeTimeTest {
 
     @Test
     void theClockStopsWhileATimerHoldsUpTheOthers() throws Exception {
-        CompletableFuture<Duration> passed = new CompletableFuture<>();
+        assertThat(Await.get(holdUpTimers())).isLessThan(Duration.ofMillis(200));
+    }
 
+    @Test
+    void aConditionIsWatchedByThisClock() throws Exception {
+        CompletableFuture<Duration> heldUp = holdUpTimers();
+        long begin = time.nanos();
+
+        Await.always(Duration.ofMillis(300), "nothing", () -> true);
+
+        assertThat(Duration.ofNanos(time.nanos() - begin)).isGreaterThanOrEqualTo(Duration.ofMillis(300));
+        Await.get(heldUp);
+    }
+
+    /** Blocks the timers for 400 ms, and tells how far the clock went meanwhile. */
+    private CompletableFuture<Duration> holdUpTimers() {
+        CompletableFuture<Duration> passed = new CompletableFuture<>();
         time.at(time.nanos(), () -> {
             long before = time.nanos();
             TimeSource real = TimeSource.system();
             boolean unused = real.await(real.nanos() + Duration.ofMillis(400).toNanos(), passed);
             passed.complete(Duration.ofNanos(time.nanos() - before));
         });
-
-        assertThat(Await.get(passed)).isLessThan(Duration.ofMillis(200));
+        return passed;
     }
 }
