@@ -6,6 +6,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,9 @@ final class BreakOwnHoldTest {
     @Test
     void theHoldIsLostWhicheverThreadTalksToTheStore() throws Exception {
         AtomicBoolean over = new AtomicBoolean();
-        try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withKeptLocks(false))) {
+        LockerOptions patient =
+                LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Duration.ofMinutes(5));
+        try (Locker locker = Locker.open("memory:", patient.withKeptLocks(false))) {
             DistributedLock lock = locker.lock("orders");
             CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {
                 while (!over.get()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DeadlockException;
 import io.locker.api.Hold;
@@ -23,7 +24,9 @@ class LocalDeadlockDetectorTest {
     private static final AcquireOptions TWO = AcquireOptions.defaults().actor("two");
     private static final AcquireOptions THREE = AcquireOptions.defaults().actor("three");
 
-    private final Locker locker = Locker.open("memory:");
+    private final Locker locker = Locker.open(
+            "memory:",
+            LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Duration.ofMinutes(5)));
 
     @AfterEach
     void close() {

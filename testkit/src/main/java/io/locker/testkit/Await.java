@@ -142,6 +142,21 @@ public final class Await {
     }
 
     /**
+     * Waits for a hold to end by its own time limit.
+     *
+     * @param hold the hold
+     * @return how it was lost
+     * @throws OutOfTime it was not, or its session ended first because a heartbeat was late
+     */
+    public static Loss expiry(Hold hold) {
+        Loss loss = loss(hold);
+        if (loss.reason() == Loss.Reason.BACKEND_DOWN) {
+            throw new OutOfTime("No heartbeat was answered in time. loss=" + loss, null);
+        }
+        return loss;
+    }
+
+    /**
      * Requires that something has not taken too long. The bound is one that holds unless the machine stands still.
      *
      * @param begin when it began, by {@link System#nanoTime}

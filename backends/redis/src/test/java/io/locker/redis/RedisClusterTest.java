@@ -168,8 +168,7 @@ final class RedisClusterTest {
             Await.until("wake-ups are heard again", () -> recorder.heard(NAME));
             RedisLoad.Report report = load.end();
             report.print(test, recovery);
-            assertThat(report.overlaps()).isZero();
-            assertThat(report.refused()).isZero();
+            load.requireNoOverlap(report);
         }
     }
 

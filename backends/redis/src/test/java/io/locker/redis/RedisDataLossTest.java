@@ -162,8 +162,7 @@ final class RedisDataLossTest {
             RedisLoad.Report report = load.end();
             report.print(test, worst);
             // What was answered was in the file before, so nothing was lost.
-            assertThat(report.overlaps()).isZero();
-            assertThat(report.refused()).isZero();
+            load.requireNoOverlap(report);
         }
     }
 

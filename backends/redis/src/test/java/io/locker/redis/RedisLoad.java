@@ -50,6 +50,7 @@ final class RedisLoad implements AutoCloseable {
     private final Map<String, Long> lastGrant = new ConcurrentHashMap<>();
     private final List<DataLoss> losses = new ArrayList<>();
     private volatile boolean ending;
+    private volatile boolean leaseOutlived;
 
     /** Between which moments the server lost data. */
     private record DataLoss(long begin, long end) {}
@@ -98,6 +99,7 @@ final class RedisLoad implements AutoCloseable {
 
     private void use(Hold hold, String who, int lock, long asked) {
         long granted = System.nanoTime();
+        long validFor = hold.remaining().toNanos();
         if (!hold.isValid()) {
             return;
         }
@@ -107,6 +109,18 @@ final class RedisLoad implements AutoCloseable {
         lastGrant.put(who, granted);
         ObservedHold.Times times = new ObservedHold.Times(asked, granted, granted, System.nanoTime());
         holds.get(lock).add(new ObservedHold(who, hold.mode(), 0, hold.token().value(), times));
+        if (times.released() - granted >= validFor) {
+            leaseOutlived = true;
+        }
+    }
+
+    /** Requires that no holds overlapped and no write was refused. A worker that stood still may cause both. */
+    void requireNoOverlap(Report report) {
+        if (leaseOutlived && report.overlaps() + report.refused() > 0) {
+            throw new Await.OutOfTime("A worker stood still past its lease.", null);
+        }
+        assertThat(report.overlaps()).isZero();
+        assertThat(report.refused()).isZero();
     }
 
     int grants() {

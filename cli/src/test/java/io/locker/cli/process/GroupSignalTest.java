@@ -68,9 +68,13 @@ final class GroupSignalTest extends CommandTest {
                 "trap \"trap - TERM HUP; sleep 1; echo clean; exit\" TERM HUP; echo held; while :; do sleep 0.05; done";
         TestProcess run = inOwnGroup("sh", "-c", "sh -c '" + child + "'; true");
 
+        long sent = System.nanoTime();
         Signals.send(signal, -run.pid());
 
         run.awaitEnd();
+        if (!run.out().contains("clean")) {
+            Await.withinLease(sent, Duration.ofSeconds(1), "the time for which the witness's death counts");
+        }
         assertThat(run.out()).isEqualTo("held\nclean\n");
         assertThat(run("--no-wait", "a", "--", "true").exitCode()).isZero();
     }

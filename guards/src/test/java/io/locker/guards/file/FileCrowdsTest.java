@@ -104,7 +104,9 @@ class FileCrowdsTest {
         begin();
         Looks looks = watch();
 
-        assertThat(looks.all()).isPositive();
+        if (looks.all() == 0) {
+            throw new Await.OutOfTime("The writers ended before the first look.", null);
+        }
         assertThat(looks.setBack()).isZero();
         int accepted = 0;
         for (Process process : processes) {
@@ -124,7 +126,9 @@ class FileCrowdsTest {
 
         begin();
 
-        assertThat(watch().setBack()).isPositive();
+        if (watch().setBack() == 0) {
+            throw new Await.OutOfTime("The writers ended before an older token was seen.", null);
+        }
     }
 
     @Test

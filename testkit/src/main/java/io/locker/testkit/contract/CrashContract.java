@@ -61,9 +61,11 @@ abstract class CrashContract extends ContractPart {
     void whoOnlyInspectsFindsOutThatTheHolderIsDead() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client dead = fixture().client("dead", SHORT_LEASE);
-        Hold hold = take(dead);
         Client inspects = fixture().client("b");
-        assertThat(lockOf(inspects).inspect().isFree()).isFalse();
+        Hold hold = take(dead);
+        boolean wasFree = lockOf(inspects).inspect().isFree();
+        Await.staysValid(Duration.ZERO, hold);
+        assertThat(wasFree).isFalse();
 
         dead.faults().cutOff();
 

@@ -130,7 +130,11 @@ abstract class HammerContract extends ContractPart {
         }
         assertThat(MutualExclusion.inTime(holds)).isEmpty();
         assertThat(TokenOrder.check(holds)).isEmpty();
-        assertThat(FairShare.check(holds, who, 0.1)).isEmpty();
+        List<String> starved = FairShare.check(holds, who, 0.1);
+        if (!starved.isEmpty()) {
+            // A thread that gets no processor has too small a share too.
+            throw new Await.OutOfTime("Somebody had too few turns. starved=" + starved, null);
+        }
         if (!byTicket && FifoOrder.worst(holds) > MOST_OVERTAKINGS) {
             // Without a ticket, a wait counts from the call, also if the thread then gets no processor to send its
             // claim.

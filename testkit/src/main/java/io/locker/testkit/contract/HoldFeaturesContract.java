@@ -177,7 +177,7 @@ abstract class HoldFeaturesContract extends ContractPart {
                         .withoutRenewal()
                         .holdAtLeast(Duration.ofMinutes(5)));
 
-        Await.get(hold.lost());
+        Await.expiry(hold);
         Await.until(
                 "the place knows",
                 () -> lockOf(other).inspect().holders().stream()

@@ -133,7 +133,7 @@ abstract class LeaseContract extends ContractPart {
 
         assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(SHORT_LEASE.dividedBy(2));
         assertThat(hold.isValid()).isFalse();
-        assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.EXPIRED);
+        assertThat(Await.expiry(hold).reason()).isEqualTo(Loss.Reason.EXPIRED);
         later.release();
     }
 

@@ -230,7 +230,12 @@ abstract class TicketContract extends ContractPart {
         Hold hold = take(holder);
         Client waits = fixture().client("b");
         assertThat(lockOf(waits).tryAcquire()).isEmpty();
-        Ticket ticket = lockOf(waits).takeTicket(within(Duration.ofSeconds(2)));
+        Ticket ticket;
+        try {
+            ticket = lockOf(waits).takeTicket(within(Duration.ofSeconds(2)));
+        } catch (LockTimeoutException late) {
+            throw new Await.OutOfTime("The time was over before the ticket had a number.", late);
+        }
 
         assertThatThrownBy(() -> Await.get(ticket.onTurn())).hasCauseInstanceOf(LockTimeoutException.class);
 

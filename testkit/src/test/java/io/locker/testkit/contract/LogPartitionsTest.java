@@ -149,9 +149,7 @@ final class LogPartitionsTest {
 
         Await.get(there.lost());
         assertThat(there.isValid()).isFalse();
-        if (!elsewhere.isValid()) {
-            throw new AssertionError("Only one partition was broken. loss=" + Await.loss(elsewhere));
-        }
+        Await.staysValid(Duration.ZERO, elsewhere);
         assertThat(elsewhere.lost()).isNotDone();
     }
 }

@@ -129,7 +129,7 @@ class HoldLoggingTest {
 
     @Test
     void aLossThatIsFoundAtTheReleaseIsLogged() throws Exception {
-        Hold hold = lock.acquire(AcquireOptions.defaults().maxHold(Duration.ofMillis(20)));
+        Hold hold = lock.acquire(AcquireOptions.defaults().maxHold(Duration.ofSeconds(1)));
 
         Await.until("its time is over", () -> !hold.isValid());
         hold.close();

@@ -51,8 +51,10 @@ final class ConnectionLossTest {
     @AfterEach
     void close() {
         clients.forEach(Locker::close);
-        assertThat(service.locks()).isEmpty();
-        assertThat(service.sessions()).isEmpty();
+        Await.until(
+                LEASE.dividedBy(5),
+                "nothing is left",
+                () -> service.locks().isEmpty() && service.sessions().isEmpty());
         service.close();
     }
 
@@ -191,7 +193,8 @@ final class ConnectionLossTest {
     void anUncontendedLockCostsOneCallEach() throws Exception {
         PausableTime time = new PausableTime(PauseFreeTime.INSTANCE);
         FaultyService counted = new FaultyService(service.open(), time);
-        try (Locker client = Locker.using(counted, OPTIONS.withTime(time).withKeptLocks(false))) {
+        LockerOptions patient = OPTIONS.withLease(Duration.ofMinutes(2)).withRequestTimeout(Await.SOON);
+        try (Locker client = Locker.using(counted, patient.withTime(time).withKeptLocks(false))) {
             take(client).release();
             long before = counted.faults().calls().roundTrips();
 

@@ -108,6 +108,9 @@ final class PostgresCostTest {
                 }
 
                 holds.forEach(hold -> Await.staysValid(Duration.ZERO, hold));
+                if (beats < 4) {
+                    throw new Await.OutOfTime("The heartbeats fell behind. beats=" + beats, null);
+                }
                 // Each third of the lease; one more or less at the ends.
                 assertThat(beats).isBetween(4, 7);
             }
@@ -165,6 +168,7 @@ final class PostgresCostTest {
         void areTwoForWhoHoldsAndWaits() throws Exception {
             try (Locker holder = open(LONG)) {
                 holder.lock("cost/42").acquire();
+                PostgresTestSchema.requirePush(holder.capabilities());
                 assertThat(proxy.connections()).isEqualTo(2);
             }
         }

@@ -87,6 +87,7 @@ final class PostgresDataSourceTest {
         try (HikariDataSource pool = pool(config -> {})) {
             try (StoreBackend store = options.open(pool, TIMEOUT)) {
                 use(store);
+                PostgresTestSchema.requirePush(store.capabilities());
                 assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isOne();
             }
             Await.until(
@@ -225,10 +226,10 @@ final class PostgresDataSourceTest {
     @Test
     void aPoolThatItsOwnProgramUsesUpIsToldAndGoesOn() throws Exception {
         int threads = 3;
+        LockerOptions noHeartbeat = LockerOptions.defaults().withLease(Duration.ofMinutes(5));
         ExecutorService workers = Executors.newFixedThreadPool(threads);
         try (HikariDataSource pool = pool(config -> config.setConnectionTimeout(500));
-                Locker locker =
-                        Locker.using(options.withListening(false).open(pool, TIMEOUT), LockerOptions.defaults())) {
+                Locker locker = Locker.using(options.withListening(false).open(pool, TIMEOUT), noHeartbeat)) {
             locker.lock("warm").acquire().release();
             Await.until("the pool is full", () -> pool.getHikariPoolMXBean().getIdleConnections() == threads);
             CyclicBarrier all = new CyclicBarrier(threads);
