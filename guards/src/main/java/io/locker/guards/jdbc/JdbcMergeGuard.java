@@ -14,9 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
@@ -56,9 +53,6 @@ public final class JdbcMergeGuard {
 
     /** For how many days a client is remembered that does not come. */
     public static final int DAYS = 30;
-
-    private static final int TRIES = 10;
-    private static final long PAUSE_MILLIS = 50;
 
     private final JdbcGuard guard;
     private final String table;
@@ -140,16 +134,9 @@ public final class JdbcMergeGuard {
         return batch -> apply(connections, batch, work);
     }
 
-    /** What is done in one transaction. */
-    private interface Transaction {
-
-        /** Returns whether all operations of the batch are settled. */
-        boolean run(Connection connection) throws Exception;
-    }
-
     private <O, R> void apply(DataSource connections, MergeBatch<O, R> batch, Work<O, R> work) throws Exception {
         try {
-            boolean unused = retrying(connections, batch.hold(), connection -> applyNew(connection, batch, work));
+            RetriedTransaction.run(connections, batch.hold(), connection -> applyNew(connection, batch, work));
         } catch (OutcomeUnknownException e) {
             throw e;
         } catch (Exception | Error failure) {
@@ -163,126 +150,59 @@ public final class JdbcMergeGuard {
      * A failure tells callers that their operations are not applied. A rollback does not prove that: an earlier holder
      * may have applied them, or may still do so, because the rollback has undone the check of the token too. So this
      * commits the token, and looks the operations up.
+     *
+     * <p>An operation that has failed by itself is not tried again. Its failure is stored, because a later holder may
+     * still find a copy of it in an old claim.
      */
-    private boolean isAppliedAlready(DataSource connections, MergeBatch<?, ?> batch, Throwable failure) {
+    private <O, R> boolean isAppliedAlready(DataSource connections, MergeBatch<O, R> batch, Throwable failure) {
+        List<MergedOperation<O, R>> fresh = new ArrayList<>();
         try {
-            return retrying(
-                    connections,
-                    batch.hold(),
-                    connection ->
-                            settleApplied(batch, lookUp(connection, batch)).isEmpty());
+            RetriedTransaction.run(connections, batch.hold(), connection -> {
+                Map<String, AppliedOperations> applied = lookUp(connection, batch);
+                fresh.clear();
+                fresh.addAll(settleApplied(batch, applied));
+                if (!fresh.isEmpty() && batch.operations().size() == 1) {
+                    fresh.get(0).fail(failure.toString());
+                    store(connection, batch, fresh, applied);
+                }
+            });
+            return fresh.isEmpty();
         } catch (Exception e) {
-            OutcomeUnknownException unknown = new OutcomeUnknownException(
-                    "The batch failed, and the guard cannot tell whether another holder has applied it. name="
-                            + batch.hold().name().value() + " why=" + failure,
-                    failure);
-            unknown.addSuppressed(e);
-            throw unknown;
+            throw unknown(batch, failure, e);
         }
     }
 
-    /** Tries again what the database turned away, and asks it what became of a commit that it did not answer. */
-    private static boolean retrying(DataSource connections, Hold hold, Transaction transaction) throws Exception {
-        boolean maybeCommitted = false;
-        for (int tries = 1; ; tries++) {
-            SQLException failure;
-            try {
-                return once(connections, transaction);
-            } catch (UnansweredCommitException e) {
-                maybeCommitted = true;
-                failure = e.why;
-            } catch (SQLException e) {
-                failure = e;
-            }
-            boolean turnedAway = SqlErrors.isConflict(failure);
-            if (!maybeCommitted && !(turnedAway && tries < TRIES)) {
-                throw failure;
-            }
-            if (tries >= TRIES || !hold.isValid()) {
-                throw new OutcomeUnknownException(
-                        "The database did not answer a commit. name="
-                                + hold.name().value(),
-                        failure);
-            }
-            pause(hold);
-        }
+    private static OutcomeUnknownException unknown(MergeBatch<?, ?> batch, Throwable failure, Exception ofLookUp) {
+        String sentence = ofLookUp instanceof SQLException
+                ? "The guard cannot use its tables, so it cannot tell whether the batch is applied. Check that the"
+                        + " database is up, and that createTables has run."
+                : "The batch failed, and the guard cannot tell whether another holder has applied it.";
+        OutcomeUnknownException unknown = new OutcomeUnknownException(
+                sentence + " name=" + batch.hold().name().value() + " why=" + failure, failure);
+        unknown.addSuppressed(ofLookUp);
+        return unknown;
     }
 
-    /** Leaves the database alone for a moment, unless the hold is lost. */
-    private static void pause(Hold hold) throws InterruptedException, ExecutionException {
-        try {
-            hold.lost().get(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            // The hold is not lost.
-        }
-    }
-
-    /** The connection broke during a commit. */
-    private static final class UnansweredCommitException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        private final SQLException why;
-
-        UnansweredCommitException(SQLException why) {
-            super(why);
-            this.why = why;
-        }
-    }
-
-    private static boolean once(DataSource connections, Transaction transaction) throws Exception {
-        Connection connection = connections.getConnection();
-        boolean autoCommit = true;
-        boolean committed = false;
-        try {
-            autoCommit = connection.getAutoCommit();
-            connection.setAutoCommit(false);
-            boolean settled = transaction.run(connection);
-            commit(connection);
-            committed = true;
-            return settled;
-        } finally {
-            end(connection, autoCommit, committed);
-        }
-    }
-
-    /** What goes wrong here says nothing about the work: that is committed, or goes with the connection. */
-    private static void end(Connection connection, boolean autoCommit, boolean committed) {
-        try (connection) {
-            if (!committed) {
-                connection.rollback();
-            }
-            connection.setAutoCommit(autoCommit);
-        } catch (SQLException e) {
-            System.getLogger(JdbcMergeGuard.class.getName())
-                    .log(System.Logger.Level.DEBUG, "A connection did not end well after its transaction.", e);
-        }
-    }
-
-    private static void commit(Connection connection) throws SQLException, UnansweredCommitException {
-        try {
-            connection.commit();
-        } catch (SQLException e) {
-            String state = String.valueOf(e.getSQLState());
-            if (SqlErrors.isConflict(e) || state.startsWith("23")) {
-                throw e; // refused, and rolled back
-            }
-            throw new UnansweredCommitException(e);
-        }
-    }
-
-    private <O, R> boolean applyNew(Connection connection, MergeBatch<O, R> batch, Work<O, R> work) throws Exception {
+    private <O, R> void applyNew(Connection connection, MergeBatch<O, R> batch, Work<O, R> work) throws Exception {
         Map<String, AppliedOperations> applied = lookUp(connection, batch);
         List<MergedOperation<O, R>> fresh = settleApplied(batch, applied);
         if (!fresh.isEmpty()) {
             work.apply(connection, new NewOperations<>(batch.hold(), List.copyOf(fresh)));
-            fresh.forEach(one -> of(one, applied).add(one));
-            new OutcomesTable(connection, table)
-                    .write(
-                            batch.hold().name().value(),
-                            applied,
-                            Duration.ofDays(DAYS).toSeconds());
+            store(connection, batch, fresh, applied);
         }
-        return true;
+    }
+
+    /** Adds the outcomes of operations to what is remembered. */
+    private <O, R> void store(
+            Connection connection,
+            MergeBatch<O, R> batch,
+            List<MergedOperation<O, R>> settled,
+            Map<String, AppliedOperations> applied)
+            throws SQLException {
+        settled.forEach(one -> of(one, applied).add(one));
+        String resource = batch.hold().name().value();
+        new OutcomesTable(connection, table)
+                .write(resource, applied, Duration.ofDays(DAYS).toSeconds());
     }
 
     /** Checks the token, and reads what is remembered of the clients in a batch. */

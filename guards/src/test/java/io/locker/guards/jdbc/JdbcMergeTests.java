@@ -122,12 +122,37 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
             add(connection, batch);
             throw new IllegalStateException("planned");
         });
-        assertThatThrownBy(() -> failing.apply(FakeOperation.batch(FIVE, operation("a", 1, 10))))
+        assertThatThrownBy(() -> failing.apply(FakeOperation.batch(FIVE, operation("a", 1, 10), operation("a", 2, 1))))
                 .hasMessage("planned");
         assertThat(get()).isZero();
 
         worker().apply(FakeOperation.batch(FIVE, operation("a", 1, 10)));
         assertThat(get()).isEqualTo(10);
+    }
+
+    @Test
+    void noLaterHolderAppliesWhatWasReportedAsFailed() throws Exception {
+        MergePoint.Worker<Integer, String> failing = merge.worker(connections, (connection, batch) -> {
+            throw new IllegalStateException("planned");
+        });
+        assertThatThrownBy(() -> failing.apply(FakeOperation.batch(FIVE, operation("a", 1, 10))))
+                .hasMessage("planned");
+        FakeOperation lateCopy = operation("a", 1, 10);
+
+        worker().apply(FakeOperation.batch(SIX, lateCopy));
+
+        assertThat(get()).isZero();
+        assertThat(lateCopy.outcome()).startsWith("-").contains("planned");
+    }
+
+    @Test
+    void withoutItsTableTheGuardSaysHowToMakeIt() {
+        JdbcMergeGuard unprepared = new JdbcMergeGuard(new JdbcGuard(), "never_created");
+
+        assertThatThrownBy(() -> unprepared
+                        .worker(connections, JdbcMergeTests::add)
+                        .apply(FakeOperation.batch(FIVE, operation("a", 1, 10))))
+                .hasMessageContaining("createTables");
     }
 
     @Test

@@ -1,0 +1,112 @@
+package io.locker.guards.jdbc;
+
+import io.locker.api.Hold;
+import io.locker.api.OutcomeUnknownException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.sql.DataSource;
+
+/** Runs a transaction under a hold, again if need be. Its body must find out by itself what an earlier run has done. */
+final class RetriedTransaction {
+    private static final int TRIES = 10;
+    private static final long PAUSE_MILLIS = 50;
+
+    /** What is done in one transaction. */
+    interface Body {
+        void run(Connection connection) throws Exception;
+    }
+
+    private RetriedTransaction() {}
+
+    /** Tries again what the database turned away, and asks it what became of a commit that it did not answer. */
+    static void run(DataSource connections, Hold hold, Body body) throws Exception {
+        boolean maybeCommitted = false;
+        for (int tries = 1; ; tries++) {
+            SQLException failure;
+            try {
+                once(connections, body);
+                return;
+            } catch (UnansweredCommitException e) {
+                maybeCommitted = true;
+                failure = e.why;
+            } catch (SQLException e) {
+                failure = e;
+            }
+            boolean turnedAway = SqlErrors.isConflict(failure);
+            if (!maybeCommitted && !(turnedAway && tries < TRIES)) {
+                throw failure;
+            }
+            if (tries >= TRIES || !hold.isValid()) {
+                throw new OutcomeUnknownException(
+                        "The database did not answer a commit. name="
+                                + hold.name().value(),
+                        failure);
+            }
+            pause(hold);
+        }
+    }
+
+    /** Leaves the database alone for a moment, unless the hold is lost. */
+    private static void pause(Hold hold) throws InterruptedException, ExecutionException {
+        try {
+            hold.lost().get(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            // The hold is not lost.
+        }
+    }
+
+    /** The connection broke during a commit. */
+    private static final class UnansweredCommitException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        private final SQLException why;
+
+        UnansweredCommitException(SQLException why) {
+            super(why);
+            this.why = why;
+        }
+    }
+
+    private static void once(DataSource connections, Body body) throws Exception {
+        Connection connection = connections.getConnection();
+        boolean autoCommit = true;
+        boolean committed = false;
+        try {
+            autoCommit = connection.getAutoCommit();
+            connection.setAutoCommit(false);
+            body.run(connection);
+            commit(connection);
+            committed = true;
+        } finally {
+            end(connection, autoCommit, committed);
+        }
+    }
+
+    /** What goes wrong here says nothing about the work: that is committed, or goes with the connection. */
+    private static void end(Connection connection, boolean autoCommit, boolean committed) {
+        try (connection) {
+            if (!committed) {
+                connection.rollback();
+            }
+            connection.setAutoCommit(autoCommit);
+        } catch (SQLException e) {
+            System.getLogger(JdbcMergeGuard.class.getName())
+                    .log(System.Logger.Level.DEBUG, "A connection did not end well after its transaction.", e);
+        }
+    }
+
+    private static void commit(Connection connection) throws SQLException, UnansweredCommitException {
+        try {
+            connection.commit();
+        } catch (SQLException e) {
+            String state = String.valueOf(e.getSQLState());
+            if (SqlErrors.isConflict(e) || state.startsWith("23")) {
+                throw e; // refused, and rolled back
+            }
+            throw new UnansweredCommitException(e);
+        }
+    }
+}
