@@ -18,6 +18,7 @@ import io.locker.hold.LockFailureTranslator;
 import io.locker.merging.WorkClaimSender;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
+import io.locker.protocol.LockOperation.WaitMode;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
@@ -45,7 +46,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
     }
 
     @Override
-    public WorkClaim claim(LockName name, String work, String purpose) {
+    public WorkClaim claim(LockName name, String work, String purpose, boolean announced) {
         client.refuseIfClosed(" name=" + name.value());
         BackendAdapter adapter = client.adapterOf(name);
         SessionDriver session = client.sessions().open(adapter, client.lease());
@@ -53,7 +54,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         ClaimOrigin origin = new ClaimOrigin(client.holder(), purpose, "");
         Claim claim = new Claim(id, Demand.exclusive(), origin, work, List.of());
         SentClaim sent = new SentClaim(name, claim);
-        LockOperation operation = new LockOperation.Acquire(claim, LockOperation.WaitMode.QUEUE);
+        LockOperation operation = new LockOperation.Acquire(claim, announced ? WaitMode.ANNOUNCED : WaitMode.QUEUE);
         ClaimHandle handle = adapter.want(name, session, operation, sent::onUpdate);
         sent.handle = handle;
         handle.driver().drive(sent.outcome::isDone);
@@ -190,10 +191,25 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         }
 
         @Override
+        public boolean asksWhoWaits() {
+            return handle.driver().asksForWaitingWork();
+        }
+
+        @Override
+        public void settleUnlessOthersWait(Map<String, String> results) {
+            settle(results, true);
+        }
+
+        @Override
         public void settle(Map<String, String> results) {
+            settle(results, false);
+        }
+
+        private void settle(Map<String, String> results, boolean unlessOthersWait) {
             Map<ClaimId, String> byClaim = new LinkedHashMap<>();
             results.forEach((claim, result) -> byClaim.put(ClaimId.parse(claim), result));
-            ClaimUpdate unused = hold.changes().answerTo(new LockOperation.Settle(handle.id(), byClaim));
+            ClaimUpdate unused =
+                    hold.changes().answerTo(new LockOperation.Settle(handle.id(), byClaim, unlessOthersWait));
         }
 
         @Override

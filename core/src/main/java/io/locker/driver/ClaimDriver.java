@@ -44,6 +44,11 @@ public interface ClaimDriver {
      */
     List<Claim> waitingWork(ClaimHandle holder);
 
+    /** Whether {@link #waitingWork} asks the backend each time. */
+    default boolean asksForWaitingWork() {
+        return false;
+    }
+
     /** How many claims are in front of one that waits, as far as is known. */
     int position(ClaimHandle handle);
 }

@@ -374,6 +374,11 @@ final class ServiceAdapter extends LockTableAdapter {
     }
 
     @Override
+    public boolean asksForWaitingWork() {
+        return true;
+    }
+
+    @Override
     public int position(ClaimHandle handle) {
         LockInspected looked = handle.isAnswered() ? null : explanation(handle.name());
         return guarded(() -> serviceClient.position(handle.id(), looked));

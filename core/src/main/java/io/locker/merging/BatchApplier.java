@@ -4,19 +4,16 @@ import io.locker.api.Hold;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.merging.MergeWorkerConfig.BatchWorker;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Has a worker apply a batch; if that fails, its operations one by one, so that one that always fails is set apart. */
 final class BatchApplier {
     private final Hold hold;
     private final BatchWorker worker;
-    private final Supplier<List<EncodedOperation>> late;
 
-    BatchApplier(Hold hold, BatchWorker worker, Supplier<List<EncodedOperation>> late) {
+    BatchApplier(Hold hold, BatchWorker worker) {
         this.hold = hold;
         this.worker = worker;
-        this.late = late;
     }
 
     /** Settles all operations, unless the hold ends meanwhile. */
@@ -41,7 +38,7 @@ final class BatchApplier {
 
     private @Nullable Throwable run(List<EncodedOperation> batch) {
         try {
-            worker.apply(batch, hold, late);
+            worker.apply(batch, hold);
             batch.stream()
                     .filter(one -> !one.isSettled())
                     .forEach(one -> one.settle(OperationOutcome.failure("The worker has not settled the operation.")));

@@ -18,8 +18,7 @@ final class ClientMergePoint<O, R> implements MergePoint<O, R> {
         this.points = points;
         this.name = name;
         this.options = options;
-        work = MergeWorkerConfig.of(
-                options, (items, hold, late) -> worker.apply(new TypedBatch<>(hold, items, options)));
+        work = MergeWorkerConfig.of(options, (items, hold) -> worker.apply(new TypedBatch<>(hold, items, options)));
     }
 
     @Override

@@ -1,19 +1,16 @@
 package io.locker.merging;
 
-import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.MergeOptions;
 import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 
 /**
- * A computation that one does for all: a merge point on which each process has one operation under way, and whose
- * worker gives all that have come by the end of the computation the same result.
+ * A computation that one does for all: a merge point on which each process has one operation under way, and whose turn
+ * gives the outcome of one computation to all that wait.
  */
 final class ClientSingleFlight<T> implements SingleFlight<T> {
     private final MergePointRegistry points;
@@ -51,24 +48,14 @@ final class ClientSingleFlight<T> implements SingleFlight<T> {
                 MergeOptions.MAX_TEXT,
                 Integer.MAX_VALUE,
                 Integer.MAX_VALUE,
-                (batch, hold, late) -> compute(computation, hold, late));
+                (batch, hold) -> batch.get(0).settle(compute(computation)));
     }
 
-    /** Whoever has come while it was computed gets the result as well. A failure is one for all. */
-    private void compute(Callable<? extends T> computation, Hold hold, Supplier<List<EncodedOperation>> late) {
-        OperationOutcome outcome;
-        try {
-            String text = codec.encode(Objects.requireNonNull(computation.call(), "result"));
-            outcome = text.length() <= MergeOptions.MAX_TEXT && WorkFormat.isWhole(text)
-                    ? OperationOutcome.result(text)
-                    : OperationOutcome.failure("The result cannot travel; return the place where it is. length="
-                            + text.length() + " limit=" + MergeOptions.MAX_TEXT);
-        } catch (Exception | Error e) {
-            outcome = OperationOutcome.thrown(e);
-        }
-        OperationOutcome told = outcome;
-        if (hold.isValid()) {
-            late.get().forEach(item -> item.settle(told));
-        }
+    private OperationOutcome compute(Callable<? extends T> computation) throws Exception {
+        String text = codec.encode(Objects.requireNonNull(computation.call(), "result"));
+        return text.length() <= MergeOptions.MAX_TEXT && WorkFormat.isWhole(text)
+                ? OperationOutcome.result(text)
+                : OperationOutcome.failure("The result cannot travel; return the place where it is. length="
+                        + text.length() + " limit=" + MergeOptions.MAX_TEXT);
     }
 }

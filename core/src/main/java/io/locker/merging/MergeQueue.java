@@ -11,7 +11,6 @@ import io.locker.merging.WorkClaimSender.ClaimOutcome;
 import io.locker.merging.WorkClaimSender.WorkClaim;
 import io.locker.merging.WorkFormat.Numbered;
 import io.locker.merging.WorkFormat.Parcel;
-import io.locker.spi.TimeSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,8 +39,7 @@ final class MergeQueue {
     private final LockName name;
     private final String client;
     private final AtomicLong numbers;
-    /** It waits for threads, which run in real time also where the client has a clock that stands still. */
-    private final BatchLinger linger = new BatchLinger(TimeSource.system());
+    private final BatchLinger linger;
 
     private final ReentrantLock guard = new ReentrantLock();
     private final Deque<Submission> gathered = new ArrayDeque<>();
@@ -67,6 +65,7 @@ final class MergeQueue {
         this.name = name;
         this.client = client;
         this.numbers = numbers;
+        linger = new BatchLinger(claims.threadTime());
     }
 
     /** Takes an operation, and gives it its number; null if this queue is not in use any more. */
@@ -125,20 +124,20 @@ final class MergeQueue {
     }
 
     private void goWith(List<Submission> next) {
+        MergeWorkerConfig work = next.get(0).work();
         WorkClaim claim;
         try {
-            claim = claims.claim(
-                    name, WorkFormat.encode(parcel(next)), next.get(0).work().purpose());
+            // Who merges sees new claims in the answers to its results. Who computes sends nothing until the end.
+            claim = claims.claim(name, WorkFormat.encode(parcel(next)), work.purpose(), work.isFlight());
         } catch (RuntimeException e) {
             tryAgain(next, e, false);
             return;
         }
         watch(claim);
-        ClaimOutcome outcome = claim.outcome().join();
+        ClaimOutcome outcome = claims.join(claim.outcome());
         if (outcome instanceof ClaimOutcome.Granted granted) {
             failures = 0;
-            TurnWorkExchange requests = new TurnWorkExchange(granted.turn(), claims.time(), claims.workers());
-            work(new MergeTurn(granted.turn(), this, requests), next);
+            work(new MergeTurn(granted.turn(), this, claims), next);
         } else if (outcome instanceof ClaimOutcome.Settled settled) {
             failures = 0;
             take(next, settled.result());

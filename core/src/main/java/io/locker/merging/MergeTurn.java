@@ -1,11 +1,13 @@
 package io.locker.merging;
 
+import io.locker.api.LockException;
 import io.locker.api.OperationId;
 import io.locker.merging.WorkClaimSender.Turn;
 import io.locker.merging.WorkFormat.Numbered;
 import io.locker.merging.WorkFormat.Parcel;
 import io.locker.spi.TimeSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +36,7 @@ final class MergeTurn {
     private final Turn turn;
     private final MergeQueue queue;
     private final TurnWorkExchange requests;
+    private final TimeSource time;
     /** All that was seen in this turn: what comes in two claims, or is seen again, is done once. */
     private final Map<OperationId, EncodedOperation> seen = new HashMap<>();
 
@@ -59,10 +62,11 @@ final class MergeTurn {
         }
     }
 
-    MergeTurn(Turn turn, MergeQueue queue, TurnWorkExchange requests) {
-        this.requests = requests;
+    MergeTurn(Turn turn, MergeQueue queue, WorkClaimSender claims) {
         this.turn = turn;
         this.queue = queue;
+        requests = new TurnWorkExchange(turn, claims);
+        time = claims.threadTime();
     }
 
     /** Lets it end after the present batch. */
@@ -89,18 +93,62 @@ final class MergeTurn {
         MergeWorkerConfig work = claimed.get(0).work();
         try {
             addOwn(claimed);
-            int rounds = work.isFlight() ? 1 : ROUNDS;
-            for (round = 0; round < rounds && goesOn(); round++) {
-                List<EncodedOperation> due = gather(work);
-                work = ofFirstCaller(work);
-                if (due.isEmpty() && others.isEmpty() && own.isEmpty()) {
-                    break;
-                }
-                serve(due, work);
+            if (work.isFlight()) {
+                computeForAll(work);
+            } else {
+                merge(work);
             }
         } finally {
             end();
         }
+    }
+
+    private void merge(MergeWorkerConfig first) {
+        MergeWorkerConfig work = first;
+        for (round = 0; round < ROUNDS && goesOn(); round++) {
+            List<EncodedOperation> due = gather(work);
+            work = ofFirstCaller(work);
+            if (due.isEmpty() && others.isEmpty() && own.isEmpty()) {
+                break;
+            }
+            serve(due, work);
+        }
+    }
+
+    /**
+     * Gives one outcome to all who have asked by the end of the computation. Nobody gets it before they are all known,
+     * so whoever asks after a caller has got it starts a new computation.
+     */
+    private void computeForAll(MergeWorkerConfig work) {
+        if (!goesOn()) {
+            return;
+        }
+        EncodedOperation first = own.values().iterator().next();
+        new BatchApplier(turn.hold(), work.worker()).apply(List.of(first));
+        if (!turn.hold().isValid()) {
+            return;
+        }
+        gather(work).forEach(one -> one.settle(first.outcome()));
+        if (!turn.asksWhoWaits() && !tellUnlessOthersWait()) {
+            gather(work).forEach(one -> one.settle(first.outcome()));
+        }
+        tell();
+    }
+
+    /** Saves a round trip if all who wait are known here. False if nobody was told; then all are known now. */
+    private boolean tellUnlessOthersWait() {
+        Map<String, String> results = resultsOfOthers();
+        try {
+            turn.settleUnlessOthersWait(results);
+        } catch (LockException | IllegalStateException e) {
+            return !results.isEmpty(); // they may have been told
+        }
+        boolean wereTold =
+                !results.isEmpty() && Collections.disjoint(requests.waiting().keySet(), results.keySet());
+        if (wereTold) {
+            markTold(results.keySet());
+        }
+        return wereTold;
     }
 
     /** The release must not overtake results that are on their way, or the next holder would repeat their work. */
@@ -127,9 +175,9 @@ final class MergeTurn {
             int size = Math.min(due.size() - from, present.largestBatch());
             List<EncodedOperation> batch = new ArrayList<>(due.subList(from, from + size));
             from += size;
-            long began = TimeSource.system().nanos();
-            new BatchApplier(turn.hold(), present.worker(), () -> late(work)).apply(batch);
-            lastBatchNanos = TimeSource.system().nanos() - began;
+            long began = time.nanos();
+            new BatchApplier(turn.hold(), present.worker()).apply(batch);
+            lastBatchNanos = time.nanos() - began;
             tell();
         }
         if (due.isEmpty()) {
@@ -157,12 +205,6 @@ final class MergeTurn {
             item.settle(OperationOutcome.failure("The operation has had its answer."));
         }
         return !item.isSettled();
-    }
-
-    /** Asks the backend, which answers with what waits by now; that may be more than was known here. */
-    private List<EncodedOperation> late(MergeWorkerConfig work) {
-        boolean unused = requests.settle(Map.of());
-        return gather(work);
     }
 
     /** While this client has operations ready, a fast worker does not wait for the backend. */
@@ -209,12 +251,7 @@ final class MergeTurn {
             return;
         }
         completeOwn(false);
-        Map<String, String> results = new LinkedHashMap<>();
-        others.forEach((claim, work) -> {
-            if (work.isDone()) {
-                results.put(claim, work.outcomes());
-            }
-        });
+        Map<String, String> results = resultsOfOthers();
         boolean anyFailed = own.values().stream().anyMatch(EncodedOperation::isSettled);
         if (round >= ROUNDS_ON_ONE_THREAD && !anyFailed) {
             requests.settleInBackground(results);
@@ -223,6 +260,16 @@ final class MergeTurn {
             markTold(results.keySet());
             completeOwn(true);
         }
+    }
+
+    private Map<String, String> resultsOfOthers() {
+        Map<String, String> results = new LinkedHashMap<>();
+        others.forEach((claim, work) -> {
+            if (work.isDone()) {
+                results.put(claim, work.outcomes());
+            }
+        });
+        return results;
     }
 
     private void markTold(Set<String> claims) {

@@ -3,7 +3,6 @@ package io.locker.merging;
 import io.locker.api.Hold;
 import io.locker.api.MergeOptions;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * What is done with operations, and how many go at a time.
@@ -42,8 +41,7 @@ record MergeWorkerConfig(String kind, int longestResult, int largestBatch, int m
          *
          * @param batch the operations
          * @param hold the hold
-         * @param late asks the backend, and returns all that is to be done by now, the batch included
          */
-        void apply(List<EncodedOperation> batch, Hold hold, Supplier<List<EncodedOperation>> late) throws Exception;
+        void apply(List<EncodedOperation> batch, Hold hold) throws Exception;
     }
 }

@@ -6,7 +6,6 @@ import io.locker.merging.WorkClaimSender.Turn;
 import io.locker.spi.TimeSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +18,14 @@ final class TurnWorkExchange {
     private static final long RETRY_PAUSE = 50_000_000L;
 
     private final Turn turn;
-    private final TimeSource time;
-    private final Executor threads;
+    private final WorkClaimSender claims;
 
     /** Completes with the waiting work; null once that has been taken. */
     private @Nullable CompletableFuture<Map<String, String>> exchange;
 
-    TurnWorkExchange(Turn turn, TimeSource time, Executor threads) {
+    TurnWorkExchange(Turn turn, WorkClaimSender claims) {
         this.turn = turn;
-        this.time = time;
-        this.threads = threads;
+        this.claims = claims;
     }
 
     /** Sends results, and says whether the backend has confirmed the hold. */
@@ -44,19 +41,19 @@ final class TurnWorkExchange {
         }
         finish();
         exchange = CompletableFuture.supplyAsync(
-                () -> results.isEmpty() || settleWhileValid(results) ? read() : Map.of(), threads);
+                () -> results.isEmpty() || settleWhileValid(results) ? read() : Map.of(), claims.workers());
     }
 
     /** The work that waits, by claim. */
     Map<String, String> waiting() {
         CompletableFuture<Map<String, String>> begun = exchange;
         exchange = null;
-        return begun == null ? read() : begun.join();
+        return begun == null ? read() : claims.join(begun);
     }
 
     /** The same, or nothing if an exchange needs more than so many nanoseconds of real time to end. */
     Map<String, String> waitingWithin(long nanos) {
-        TimeSource real = TimeSource.system();
+        TimeSource real = claims.threadTime();
         return exchange == null || real.await(real.nanos() + nanos, exchange) ? waiting() : Map.of();
     }
 
@@ -85,6 +82,7 @@ final class TurnWorkExchange {
             } catch (LockLostException | IllegalStateException e) {
                 return false;
             } catch (LockException e) {
+                TimeSource time = claims.time();
                 boolean unused =
                         time.await(time.nanos() + RETRY_PAUSE, turn.hold().lost());
             }

@@ -20,9 +20,10 @@ public interface WorkClaimSender {
      * @param name the lock
      * @param work the work, not empty
      * @param purpose what others are shown as the reason for the claim
+     * @param announced whether the holder must learn of it at once, and not with its next request
      * @return the claim
      */
-    WorkClaim claim(LockName name, String work, String purpose);
+    WorkClaim claim(LockName name, String work, String purpose, boolean announced);
 
     /**
      * Says whether the client is closed, so that nothing will come of any claim.
@@ -37,6 +38,27 @@ public interface WorkClaimSender {
      * @return the clock
      */
     TimeSource time();
+
+    /**
+     * Returns the clock by which the client's threads wait for each other. It goes on where {@link #time} stands still.
+     *
+     * @return the clock
+     */
+    default TimeSource threadTime() {
+        return TimeSource.system();
+    }
+
+    /**
+     * Waits on a worker's thread, for as long as it takes. Merging waits only here, in {@link #await} and on the two
+     * clocks, so that a simulation can decide when each thread runs.
+     *
+     * @param future what to wait for
+     * @param <T> the type of its result
+     * @return the result
+     */
+    default <T> T join(CompletableFuture<T> future) {
+        return future.join();
+    }
 
     /**
      * Returns for how long the client asks again about work whose outcome is unknown, if nobody said how long to wait.
@@ -135,6 +157,21 @@ public interface WorkClaimSender {
          * @throws io.locker.api.LockException if it cannot be read
          */
         Map<String, String> waiting();
+
+        /**
+         * Says whether {@link #waiting} asks the backend each time, and so misses nobody.
+         *
+         * @return true for a service
+         */
+        boolean asksWhoWaits();
+
+        /**
+         * Like {@link #settle}, but tells nobody unless the backend can make sure that no other claim waits with work.
+         * Afterwards, {@link #waiting} misses nobody who came before this call.
+         *
+         * @param results what came of the work, by claim
+         */
+        void settleUnlessOthersWait(Map<String, String> results);
 
         /**
          * Ends the waiting of claims whose work is done. Who does not wait any more is passed over.

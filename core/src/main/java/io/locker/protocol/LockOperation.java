@@ -26,6 +26,8 @@ public sealed interface LockOperation {
          * In the queue; an exclusive claim may wait behind another of this process, and be handed the lock inside it.
          */
         QUEUE,
+        /** In the queue, and a store wakes the holder for it also if others wait already. For a claim with work. */
+        ANNOUNCED,
         /** In the queue with a place of its own in the store. */
         TICKET
     }
@@ -116,16 +118,29 @@ public sealed interface LockOperation {
      *
      * @param id the claim that holds the lock
      * @param results what the work of each claim gave
+     * @param unlessOthersWait whether to hand over nothing if another claim may wait with work. Only a store can make
+     *     sure that none does. The operation is done in both cases
      */
-    record Settle(ClaimId id, Map<ClaimId, String> results) implements LockOperation {
+    record Settle(ClaimId id, Map<ClaimId, String> results, boolean unlessOthersWait) implements LockOperation {
         /**
          * Copies the results, in the order of the claims.
          *
          * @param id the claim that holds the lock
          * @param results what the work of each claim gave
+         * @param unlessOthersWait as above
          */
         public Settle {
             results = Collections.unmodifiableSortedMap(new TreeMap<>(results));
+        }
+
+        /**
+         * To hand over the results in any case.
+         *
+         * @param id the claim that holds the lock
+         * @param results what the work of each claim gave
+         */
+        public Settle(ClaimId id, Map<ClaimId, String> results) {
+            this(id, results, false);
         }
     }
 

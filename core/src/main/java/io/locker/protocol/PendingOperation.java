@@ -8,6 +8,7 @@ import io.locker.statemachine.LockAttachment;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.OperationContext;
 import io.locker.statemachine.Reply;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +71,11 @@ final class PendingOperation {
         return operation instanceof LockOperation.Acquire;
     }
 
+    boolean isAnnounced() {
+        return operation instanceof LockOperation.Acquire acquire
+                && acquire.waitMode() == LockOperation.WaitMode.ANNOUNCED;
+    }
+
     boolean tries() {
         return operation instanceof LockOperation.Acquire acquire
                 && (timeIsUp || acquire.waitMode() == LockOperation.WaitMode.TRY);
@@ -95,6 +101,18 @@ final class PendingOperation {
     boolean settles(ClaimId claim) {
         return operation instanceof LockOperation.Settle settle
                 && settle.results().containsKey(claim);
+    }
+
+    /** Whether the write that carries it must have seen the whole inbox. */
+    boolean settlesUnlessOthersWait() {
+        return operation instanceof LockOperation.Settle settle && settle.unlessOthersWait();
+    }
+
+    private static Map<ClaimId, String> resultsToHandOver(LockOperation.Settle settle, LockState state) {
+        boolean holdsBack = settle.unlessOthersWait()
+                && state.waitingWork().stream()
+                        .anyMatch(claim -> !settle.results().containsKey(claim.id()));
+        return holdsBack ? Map.of() : settle.results();
     }
 
     private boolean draws() {
@@ -140,7 +158,7 @@ final class PendingOperation {
             return state.attach(at, new LockAttachment(attach.text(), 0, until), context);
         }
         if (operation instanceof LockOperation.Settle settle) {
-            return state.settle(at, settle.results(), context);
+            return state.settle(at, resultsToHandOver(settle, state), context);
         }
         LockOperation.BreakHolds breaking = (LockOperation.BreakHolds) operation;
         boolean held = !state.grants().isEmpty() || !state.lingering().isEmpty();
@@ -161,7 +179,8 @@ final class PendingOperation {
         if (operation instanceof LockOperation.Acquire) {
             return needOfAcquire(standing, reply);
         }
-        if (operation instanceof LockOperation.Settle settle && settle.results().isEmpty()) {
+        if (operation instanceof LockOperation.Settle settle
+                && resultsToHandOver(settle, before).isEmpty()) {
             return RequiredStep.NOTHING; // it asks for the record as it is now
         }
         if (operation instanceof LockOperation.Withdraw) {

@@ -192,14 +192,17 @@ final class PlannedWrite {
 
     /**
      * The write takes all that is known of the inbox. That must be all there is if the write lets in a claim that has
-     * no place in the order, or drops a value because it believes that nobody waits.
+     * no place in the order, or drops a value or hands over results because it believes that nobody else waits.
      */
     private Taken taken() {
         List<String> ids = new ArrayList<>(decoded.record().inbox().size());
         for (InboxEntry entry : decoded.record().inbox()) {
             ids.add(entry.id());
         }
-        return new Taken(ids, any(step -> step.isNewcomer() && !step.leftOut) || dropsValue());
+        boolean mustBeAll = any(step -> step.isNewcomer() && !step.leftOut)
+                || dropsValue()
+                || any(step -> step.pending.settlesUnlessOthersWait());
+        return new Taken(ids, mustBeAll);
     }
 
     /** Whether a value goes that is to stay for as long as somebody holds or awaits the lock. */
@@ -240,10 +243,11 @@ final class PlannedWrite {
         return requests;
     }
 
-    /** Whom a post should tell that somebody waits: the holders, if nobody waited before. */
+    /** Whom a post should tell that somebody waits: the holders, if nobody waited before or a claim is announced. */
     Set<String> holdersToWake(Set<String> own) {
         Set<String> wake = new TreeSet<>();
-        if (decoded.coming().waiting() == 0 && any(step -> step.pending.acquires())) {
+        boolean isFirst = decoded.coming().waiting() == 0;
+        if (any(step -> isFirst ? step.pending.acquires() : step.pending.isAnnounced())) {
             wake.addAll(holders(decoded));
             wake.removeAll(own);
         }

@@ -21,6 +21,7 @@ import io.locker.statemachine.LockView;
 import io.locker.statemachine.Reply;
 import io.locker.tableclient.PendingRequests.PendingRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -81,7 +82,8 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             requests.send(
                     operation, at, request -> new Command.Attach(request, at, attach.text(), attach.keepMicros()));
         } else if (operation instanceof LockOperation.Settle settle) {
-            requests.send(operation, at, request -> new Command.Settle(request, at, settle.results()));
+            Map<ClaimId, String> results = settle.unlessOthersWait() ? Map.of() : settle.results();
+            requests.send(operation, at, request -> new Command.Settle(request, at, results));
         }
     }
 

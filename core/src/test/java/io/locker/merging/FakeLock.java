@@ -44,6 +44,12 @@ final class FakeLock {
     /** Results reach the lock only once this is complete. */
     volatile CompletableFuture<Boolean> resultsMayArrive = CompletableFuture.completedFuture(true);
 
+    /** Completes when a holder has sent results for the case that no others wait. */
+    final CompletableFuture<Boolean> conditionalSettleBegun = new CompletableFuture<>();
+
+    /** For how many claims each request of a holder had results. */
+    final List<Integer> settles = new CopyOnWriteArrayList<>();
+
     /** The threads that asked who is at the lock. */
     final List<Thread> inspectors = new CopyOnWriteArrayList<>();
 
@@ -153,7 +159,22 @@ final class FakeLock {
         }
 
         @Override
+        public boolean asksWhoWaits() {
+            return false;
+        }
+
+        @Override
+        public void settleUnlessOthersWait(Map<String, String> results) {
+            conditionalSettleBegun.complete(true);
+            resultsMayArrive.join();
+            synchronized (FakeLock.this) {
+                settle(results.keySet().containsAll(waiting().keySet()) ? results : Map.of());
+            }
+        }
+
+        @Override
         public void settle(Map<String, String> results) {
+            settles.add(results.size());
             resultsMayArrive.join();
             synchronized (FakeLock.this) {
                 if (holder != this) {
@@ -195,7 +216,7 @@ final class FakeLock {
         }
 
         @Override
-        public WorkClaim claim(LockName name, String work, String purpose) {
+        public WorkClaim claim(LockName name, String work, String purpose, boolean announced) {
             synchronized (FakeLock.this) {
                 RuntimeException failure = failures.poll();
                 if (failure != null) {

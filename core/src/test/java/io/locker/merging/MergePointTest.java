@@ -405,7 +405,7 @@ class MergePointTest {
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();
         WorkClaimSender.WorkClaim strange =
-                lock.claims("b").claim(FakeLock.NAME, "merge9:of a later version", "merging");
+                lock.claims("b").claim(FakeLock.NAME, "merge9:of a later version", "merging", false);
         shop.mayBegin.release(10);
 
         assertThat(get(first)).isEqualTo(1);

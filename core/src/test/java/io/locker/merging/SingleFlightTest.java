@@ -82,6 +82,23 @@ class SingleFlightTest {
         }
         assertThat(computations).hasValue(1);
         assertThat(lock.works).hasSize(4);
+        assertThat(lock.settles).as("the result leaves with the first request").containsExactly(3);
+    }
+
+    @Test
+    void whoTheHolderHasMissedGetsTheResultToo() throws Exception {
+        lock.resultsMayArrive = new CompletableFuture<>();
+        mayEnd.countDown();
+        CompletableFuture<String> first = ask(flight(lock.client("a")), this::compute);
+        lock.conditionalSettleBegun.get(20, TimeUnit.SECONDS);
+        CompletableFuture<String> missed = ask(flight(lock.client("b")), this::compute);
+        lock.awaitWaiters(1);
+        assertThat(first).as("told before all are known").isNotDone();
+
+        lock.resultsMayArrive.complete(true);
+
+        assertThat(first.get(20, TimeUnit.SECONDS)).isEqualTo("result 1");
+        assertThat(missed.get(20, TimeUnit.SECONDS)).isEqualTo("result 1");
     }
 
     @Test

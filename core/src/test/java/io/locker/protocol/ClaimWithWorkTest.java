@@ -155,6 +155,49 @@ class ClaimWithWorkTest {
         b.runs();
     }
 
+    @Test
+    void behindAnotherWaiterOnlyAnAnnouncedClaimWakesTheHolder() {
+        bWaits();
+
+        assertThat(wokenBy(new ClaimId("c", 1), LockOperation.WaitMode.QUEUE)).isEmpty();
+        assertThat(wokenBy(new ClaimId("d", 1), LockOperation.WaitMode.ANNOUNCED))
+                .containsExactly("a");
+    }
+
+    @Test
+    void resultsForAllWhoWaitTakeOneRequest() {
+        bWaits();
+        a.looks();
+
+        a.wants(new LockOperation.Settle(HOLDER, Map.of(WAITER, "3"), true));
+
+        assertThat(a.runs()).isOne();
+        b.looks();
+        assertThat(b.last(WAITER)).containsExactly(new ClaimUpdate.Settled(WAITER, "3"));
+    }
+
+    @Test
+    void resultsAreHeldBackForAClaimThatTheHolderHasNotSeen() {
+        bWaits();
+        a.looks();
+        b.acquires(NEXT, "add 3");
+        b.runs();
+
+        a.wants(new LockOperation.Settle(HOLDER, Map.of(WAITER, "3"), true));
+
+        assertThat(a.runs()).isOne();
+        assertThat(a.last(HOLDER)).containsExactly(new ClaimUpdate.Done(HOLDER));
+        assertThat(a.work()).containsExactly("add 2", "add 3");
+    }
+
+    private Set<String> wokenBy(ClaimId id, LockOperation.WaitMode waitMode) {
+        LocalProcess late = new LocalProcess();
+        late.wants(new LockOperation.Acquire(
+                new Claim(id, Demand.exclusive(), ClaimOrigin.NONE, "add", List.of()), waitMode));
+        late.lockClient.answer(late.answer(late.asks()), now); // its guess that the lock is free is refused
+        return ((BackendRequest.Post) late.asks()).wake();
+    }
+
     private void aSettles() {
         a.looks();
         a.wants(new LockOperation.Settle(HOLDER, Map.of(WAITER, "3")));

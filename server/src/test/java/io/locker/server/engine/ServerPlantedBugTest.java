@@ -6,6 +6,7 @@ import static io.locker.testkit.sim.world.CheckedProperty.FENCE;
 import static io.locker.testkit.sim.world.CheckedProperty.FIFO;
 import static io.locker.testkit.sim.world.CheckedProperty.LIVENESS;
 import static io.locker.testkit.sim.world.CheckedProperty.LOSS_IS_TOLD;
+import static io.locker.testkit.sim.world.CheckedProperty.MERGED;
 import static io.locker.testkit.sim.world.CheckedProperty.NOTHING_LEFT;
 import static io.locker.testkit.sim.world.CheckedProperty.REPLICAS;
 import static io.locker.testkit.sim.world.CheckedProperty.TICKETS;
@@ -56,6 +57,8 @@ final class ServerPlantedBugTest {
                 search(PlantedBug.LINE_END_FORGETS_CALLS, LIVENESS, NOTHING_LEFT),
                 search(PlantedBug.TOGETHER_APART, EXCLUSION),
                 search(PlantedBug.DEADLOCK_UNNOTICED, LIVENESS),
+                search(PlantedBug.WORK_RENUMBERED, MERGED),
+                search(PlantedBug.RESULTS_MIXED_UP, MERGED),
                 search(PlantedBug.RESOURCE_UNFENCED, FENCE));
     }
 

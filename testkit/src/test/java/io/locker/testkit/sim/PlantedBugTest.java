@@ -42,15 +42,17 @@ final class PlantedBugTest {
     /** Where the search for rare bugs begins. A seed that has gone stale only costs time. */
     private static final Map<PlantedBug, Integer> FIRST_SEEDS = Map.of(
             PlantedBug.UNFLUSHED_RELEASE_FORGOTTEN,
-            836,
+            1132,
+            PlantedBug.FAILURE_FORGOTTEN,
+            118,
             PlantedBug.EXPIRY_UNCHECKED,
             175,
             PlantedBug.LEASE_FROM_REPLY,
-            264,
+            353,
             PlantedBug.UNKNOWN_TAKEN_FOR_FAILED,
-            188,
+            408,
             PlantedBug.ORPHAN_KEPT,
-            188);
+            487);
 
     static List<PlantedBugSearch> table() {
         return List.of(
@@ -71,7 +73,7 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.GRANT_UNFLUSHED, STORE, EXCLUSION, TOKEN_ORDER, TICKETS),
                 PlantedBugSearch.of(PlantedBug.UNFLUSHED_RELEASE_FORGOTTEN, STORE, NOTHING_LEFT, LIVENESS),
                 PlantedBugSearch.of(PlantedBug.DELTA_UNVERIFIED, STORE, NOTHING_APPEARS),
-                PlantedBugSearch.of(PlantedBug.EXPIRY_BY_CLIENT_CLOCK, STORE, EXCLUSION),
+                PlantedBugSearch.of(PlantedBug.EXPIRY_BY_CLIENT_CLOCK, STORE, EXCLUSION, TOKEN_ORDER),
                 PlantedBugSearch.of(PlantedBug.LIVING_BURIED, STORE, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.DEAD_IN_NAME_ONLY, STORE, NOTHING_VANISHES, DEAD_FOR_GOOD),
                 PlantedBugSearch.of(PlantedBug.BEAT_REVIVES, STORE, DEAD_FOR_GOOD),
@@ -81,7 +83,7 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.NO_MARGIN, STORE, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.NO_DEADLINE, STORE, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.LOSS_UNTOLD, STORE, LOSS_IS_TOLD, LIVENESS),
-                PlantedBugSearch.of(PlantedBug.UNKNOWN_TAKEN_FOR_FAILED, STORE, NOTHING_LEFT, LIVENESS),
+                PlantedBugSearch.of(PlantedBug.UNKNOWN_TAKEN_FOR_FAILED, STORE, NOTHING_LEFT, LIVENESS, MERGED),
                 PlantedBugSearch.of(PlantedBug.ORPHAN_KEPT, STORE, NOTHING_LEFT, LIVENESS),
                 PlantedBugSearch.of(PlantedBug.HAND_OVER_WITHOUT_TOKEN, STORE, TOKEN_ORDER),
                 PlantedBugSearch.of(PlantedBug.HAND_OVER_UNBOUNDED, STORE, FAIRNESS, TOKEN_ORDER),
@@ -94,6 +96,8 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.WORK_RENUMBERED, STORE, MERGED),
                 PlantedBugSearch.of(PlantedBug.WORK_TAKEN_FOR_DONE, STORE, MERGED),
                 PlantedBugSearch.of(PlantedBug.RESULTS_MIXED_UP, STORE, MERGED),
+                PlantedBugSearch.of(PlantedBug.UNKNOWN_WORK_CALLED_FAILED, STORE, MERGED),
+                PlantedBugSearch.of(PlantedBug.FAILURE_FORGOTTEN, STORE, MERGED),
                 PlantedBugSearch.of(PlantedBug.RESOURCE_UNFENCED, STORE, FENCE));
     }
 
@@ -113,6 +117,8 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.LIFT_FORGOTTEN, HOST, TOKEN_ORDER),
                 PlantedBugSearch.of(PlantedBug.EXPIRY_UNCHECKED, HOST, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.RETRY_RENUMBERED, HOST, LIVENESS, NOTHING_LEFT, FIFO),
+                PlantedBugSearch.of(PlantedBug.WORK_RENUMBERED, HOST, MERGED),
+                PlantedBugSearch.of(PlantedBug.RESULTS_MIXED_UP, HOST, MERGED),
                 PlantedBugSearch.of(PlantedBug.RESOURCE_UNFENCED, HOST, FENCE));
     }
 

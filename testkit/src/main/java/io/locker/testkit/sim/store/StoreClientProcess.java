@@ -13,6 +13,7 @@ import io.locker.statemachine.ClaimId;
 import io.locker.testkit.sim.world.Caller;
 import io.locker.testkit.sim.world.CallerProcess;
 import io.locker.testkit.sim.world.CheckedProperty;
+import io.locker.testkit.sim.world.ClaimListener;
 import io.locker.testkit.sim.world.ClientSession;
 import io.locker.testkit.sim.world.EventScheduler;
 import io.locker.testkit.sim.world.NetworkLink;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,10 +42,10 @@ final class StoreClientProcess implements CallerProcess {
     private final List<ClientSession> leases = new ArrayList<>();
     private final Map<LockName, StoreLockClient> lockClients = new LinkedHashMap<>();
     private final Map<ClaimId, Caller> callers = new LinkedHashMap<>();
-    private final Map<ClaimId, SimMergingCaller> submitters = new LinkedHashMap<>();
     /** Until when lock clients look at nothing; only as a planted bug. */
     private final Map<LockName, Long> rests = new LinkedHashMap<>();
 
+    private ClaimListener listener = ClaimListener.NOBODY;
     private @Nullable ClientSession current;
     private int sessions;
     private long alarm = Long.MAX_VALUE;
@@ -103,19 +105,24 @@ final class StoreClientProcess implements CallerProcess {
         pump();
     }
 
-    /** Takes an operation of somebody who submits work. */
-    void submit(LockOperation operation, SimMergingCaller submitter) {
+    @Override
+    public void submit(LockName name, LockOperation operation) {
         trace.detail("submitter wants", number, operation);
-        submitters.put(operation.id(), submitter);
-        StoreLockClient lockClient = lockClient(SimMergingCaller.NAME);
+        StoreLockClient lockClient = lockClient(name);
         lockClient.want(operation, host.clock().now());
         tell(lockClient);
         pump();
     }
 
-    /** The work that waits behind a hold of this process. */
-    List<Claim> waitingWork() {
-        return lockClient(SimMergingCaller.NAME).waitingWork();
+    @Override
+    public void listen(ClaimListener added) {
+        listener = added;
+    }
+
+    @Override
+    public void readWaitingWork(LockName name, Consumer<List<Claim>> found) {
+        StoreLockClient lockClient = lockClients.get(name);
+        found.accept(lockClient == null ? List.of() : lockClient.waitingWork());
     }
 
     @Override
@@ -221,8 +228,7 @@ final class StoreClientProcess implements CallerProcess {
             caller.sessionLost(lease);
         }
         callers.values().removeIf(caller -> caller.state() == Caller.State.IDLE);
-        world.submittersOf(this).forEach(submitter -> submitter.sessionLost(lease));
-        submitters.keySet().removeIf(claim -> claim.session().equals(lease.id()));
+        listener.sessionLost(lease);
         for (StoreLockClient lockClient : lockClients.values()) {
             lockClient.sessionEnded(lease.id(), ended());
             tell(lockClient);
@@ -273,10 +279,7 @@ final class StoreClientProcess implements CallerProcess {
             if (caller != null && caller.hear(update)) {
                 callers.remove(update.id());
             }
-            SimMergingCaller submitter = submitters.get(update.id());
-            if (submitter != null && submitter.hear(update)) {
-                submitters.remove(update.id());
-            }
+            listener.hear(update);
         }
         return released;
     }
@@ -330,8 +333,8 @@ final class StoreClientProcess implements CallerProcess {
         link.fare(world.scenario().fare().fair());
     }
 
-    /** How long a message of this process takes now, or {@link NetworkLink#NEVER}. */
-    long delay() {
+    @Override
+    public long delay() {
         return wire.fate(true);
     }
 

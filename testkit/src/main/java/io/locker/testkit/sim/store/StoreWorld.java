@@ -3,6 +3,9 @@ package io.locker.testkit.sim.store;
 import io.locker.api.LockName;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.statemachine.ClaimId;
+import io.locker.statemachine.LockState;
+import io.locker.statemachine.Reply;
+import io.locker.testkit.sim.merging.SimMerging;
 import io.locker.testkit.sim.world.Caller;
 import io.locker.testkit.sim.world.CallerHabits;
 import io.locker.testkit.sim.world.CallerProcess;
@@ -48,11 +51,9 @@ public final class StoreWorld implements SimulatedWorld {
     private final StoreWorldFaultInjector faults;
     private final List<StoreClientProcess> processes = new ArrayList<>();
     private final List<Caller> callers = new ArrayList<>();
-    private final MergedWorkChecker merged = new MergedWorkChecker();
-    private final List<SimMergingCaller> submitters = new ArrayList<>();
-    private final SeededRandom submitting;
-    /** How many in each process submit work. */
-    private final int submits;
+    private final SimMerging merging;
+    /** Whether the limits are so low that the store refuses claims. */
+    private final boolean refuses;
 
     private int born;
     private boolean healed;
@@ -69,11 +70,10 @@ public final class StoreWorld implements SimulatedWorld {
     public StoreWorld(long seed, Set<PlantedBug> bugs, boolean keepsText) {
         trace = new Trace(timeline, keepsText);
         dice = new SeededRandom(seed);
-        submitting = new SeededRandom(SeededRandom.mix(seed));
+        merging = new SimMerging(this, seed, bugs);
         scenario = StoreScenario.of(dice.split(), bugs);
         StoreCharacteristics rules = scenario.rules();
-        boolean refuses = scenario.lockSettings().limits().lock().waiting() < 100;
-        submits = !refuses && submitting.chance(300) ? 1 + submitting.below(2) : 0;
+        refuses = scenario.lockSettings().limits().lock().waiting() < 100;
         storeClock = new StoreClock(timeline, scenario.conduct().drift().of(dice));
         promptness =
                 new GrantDelayCheck(timeline, 8 * scenario.conduct().weather().most());
@@ -117,6 +117,14 @@ public final class StoreWorld implements SimulatedWorld {
 
     @Override
     public void run() {
+        try {
+            runAllPhases();
+        } finally {
+            merging.stop();
+        }
+    }
+
+    private void runAllPhases() {
         trace.detail("scenario", 0, scenario);
         for (int i = 0; i < scenario.size().processes(); i++) {
             start();
@@ -151,27 +159,16 @@ public final class StoreWorld implements SimulatedWorld {
             callers.add(caller);
             caller.live();
         }
-        for (int i = 0; i < submits; i++) {
-            SimMergingCaller submitter = new SimMergingCaller(this, process, submitting.split());
-            submitters.add(submitter);
-            submitter.live();
+        if (!refuses) {
+            merging.start(process);
         }
         return process;
-    }
-
-    MergedWorkChecker merged() {
-        return merged;
-    }
-
-    List<SimMergingCaller> submittersOf(StoreClientProcess process) {
-        return submitters.stream().filter(one -> one.client() == process).toList();
     }
 
     void crash(StoreClientProcess process) {
         process.host().crash();
         processes.remove(process);
         callers.removeIf(caller -> caller.client() == process);
-        submitters.removeIf(submitter -> submitter.client() == process);
         process.leases().forEach(ClientSession::forgive);
         start();
     }
@@ -204,12 +201,10 @@ public final class StoreWorld implements SimulatedWorld {
         trace.note("drain", 0, null);
         draining = true;
         long end = timeline.now() + patience();
-        while (callers.stream().anyMatch(caller -> caller.state() != Caller.State.IDLE)
-                || submitters.stream().anyMatch(SimMergingCaller::isBusy)) {
+        while (callers.stream().anyMatch(caller -> caller.state() != Caller.State.IDLE) || merging.isBusy()) {
             if (!timeline.step(end)) {
                 throw new Violation(
-                        CheckedProperty.LIVENESS,
-                        "Somebody still waits. callers=" + callers + " submitters=" + submitters);
+                        CheckedProperty.LIVENESS, "Somebody still waits. callers=" + callers + " merging=" + merging);
             }
         }
     }
@@ -222,7 +217,7 @@ public final class StoreWorld implements SimulatedWorld {
                 + 10 * EventScheduler.SECOND;
         long end = timeline.now() + grace;
         sweep();
-        while (!store.records().isEmpty()) {
+        while (!store.records().keySet().stream().map(LockName::new).allMatch(this::mayStay)) {
             if (!timeline.step(end)) {
                 throw new Violation(
                         CheckedProperty.NOTHING_LEFT, "The store keeps something. records=" + store.records());
@@ -237,6 +232,15 @@ public final class StoreWorld implements SimulatedWorld {
         }
     }
 
+    /** A rollback can bring back a result that its owner has read. It is in nobody's way, and ends with the session. */
+    private boolean mayStay(LockName name) {
+        LockState lock = ledger.book(name).state;
+        return scenario.rules().loses()
+                && ledger.book(name).inbox.isEmpty()
+                && !lock.claims().isEmpty()
+                && lock.claims().stream().allMatch(id -> lock.standing(id) instanceof Reply.Settled);
+    }
+
     /** Lets somebody clean up from time to time what the dead left behind, as every client does. */
     private void sweep() {
         if (!store.records().isEmpty()) {
@@ -249,7 +253,7 @@ public final class StoreWorld implements SimulatedWorld {
 
     @Override
     public void write(CallerProcess client, HoldChecker.Holding holding) {
-        long delay = ((StoreClientProcess) client).delay();
+        long delay = client.delay();
         if (delay != NetworkLink.NEVER) {
             timeline.after(delay, () -> resource.write(holding.name().value(), holding.token()));
         }
@@ -327,6 +331,11 @@ public final class StoreWorld implements SimulatedWorld {
     @Override
     public Trace trace() {
         return trace;
+    }
+
+    @Override
+    public long lease() {
+        return scenario.times().lease();
     }
 
     SeededRandom dice() {

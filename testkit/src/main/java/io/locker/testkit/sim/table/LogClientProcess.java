@@ -8,6 +8,7 @@ import io.locker.protocol.LockOperation;
 import io.locker.replica.ParticipantSettings;
 import io.locker.spi.LogBackend.Entry;
 import io.locker.spi.LogBackend.Snapshot;
+import io.locker.statemachine.Claim;
 import io.locker.tableclient.LogParticipant;
 import io.locker.tableclient.LogParticipant.Answer;
 import io.locker.tableclient.ReplicaIoRequest;
@@ -21,6 +22,7 @@ import io.locker.testkit.sim.world.SimProcess;
 import io.locker.testkit.sim.world.Violation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One process that follows the log: the participant that runs in production, its sessions, and its callers. */
@@ -46,6 +48,11 @@ final class LogClientProcess extends TableClientProcess {
     @Override
     void hand(LockName name, LockOperation operation) {
         machine.want(name, operation, now());
+    }
+
+    @Override
+    public void readWaitingWork(LockName name, Consumer<List<Claim>> found) {
+        found.accept(machine.waitingWork(name));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.locker.protocol.LockOperation;
 import io.locker.replica.ParticipantSettings;
 import io.locker.service.ServiceCall;
 import io.locker.service.ServiceMessage;
+import io.locker.service.ServiceMessage.LockInspected;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
@@ -24,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** One process that asks the service: the client that runs in production, its sessions, and its callers. */
@@ -35,6 +37,7 @@ final class ServiceClientProcess extends TableClientProcess {
     private final NetworkLink link;
     private final ServiceClient serviceClient;
     private final Map<Long, BackendRequest> asked = new HashMap<>();
+    private final Map<Long, Consumer<LockInspected>> looks = new HashMap<>();
     /** Requests that were sent before, where they are not sent again by mistake. */
     private final Set<RequestId> sent = new HashSet<>();
 
@@ -55,6 +58,23 @@ final class ServiceClientProcess extends TableClientProcess {
     @Override
     void hand(LockName name, LockOperation operation) {
         serviceClient.want(name, operation, now());
+    }
+
+    @Override
+    public void readWaitingWork(LockName name, Consumer<List<Claim>> found) {
+        long ticket = serviceClient.look(name);
+        looks.put(ticket, looked -> found.accept(serviceClient.waitingWork(name, looked)));
+        host.after(world.scenario().times().timeout(), () -> {
+            if (looks.remove(ticket) != null) {
+                boolean unused = serviceClient.abandon(ticket);
+            }
+        });
+        pump();
+    }
+
+    @Override
+    public boolean asksForWaitingWork() {
+        return true;
     }
 
     @Override
@@ -86,6 +106,10 @@ final class ServiceClientProcess extends TableClientProcess {
             BackendRequest ask = asked.remove(told.ticket());
             if (ask != null) {
                 answered(told.ticket(), ServiceMessageTranslator.seen(ask, told.word()));
+            }
+            Consumer<LockInspected> look = looks.remove(told.ticket());
+            if (look != null && told.word() instanceof LockInspected looked) {
+                look.accept(looked);
             }
         }
         for (String session : serviceClient.endedSessions()) {

@@ -11,6 +11,7 @@ import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
 import io.locker.testkit.sim.world.Caller;
 import io.locker.testkit.sim.world.CallerProcess;
+import io.locker.testkit.sim.world.ClaimListener;
 import io.locker.testkit.sim.world.ClientSession;
 import io.locker.testkit.sim.world.NetworkLink;
 import io.locker.testkit.sim.world.SeededRandom;
@@ -34,6 +35,7 @@ abstract class TableClientProcess implements CallerProcess {
     private final List<ClientSession> leases = new ArrayList<>();
     private final Map<Long, ClientSession> questions = new LinkedHashMap<>();
     private final Map<ClaimId, Caller> callers = new LinkedHashMap<>();
+    private ClaimListener listener = ClaimListener.NOBODY;
     private @Nullable ClientSession current;
     private int opened;
     private long alarm = Long.MAX_VALUE;
@@ -120,6 +122,23 @@ abstract class TableClientProcess implements CallerProcess {
         pump();
     }
 
+    @Override
+    public final void submit(LockName name, LockOperation operation) {
+        trace.detail("submitter wants", number, operation);
+        hand(name, operation);
+        pump();
+    }
+
+    @Override
+    public final void listen(ClaimListener added) {
+        listener = added;
+    }
+
+    @Override
+    public final long delay() {
+        return link.fate(true);
+    }
+
     /** Who may hold one lock while he waits for another says who he is; the others wait in line. */
     private LockOperation asSent(LockOperation operation) {
         if (!(operation instanceof LockOperation.Acquire acquire)
@@ -162,6 +181,7 @@ abstract class TableClientProcess implements CallerProcess {
                 trace.note("session lost", number, lease.id());
                 current = current == lease ? null : current;
                 callers().forEach(caller -> caller.sessionLost(lease));
+                listener.sessionLost(lease);
                 end(lease.id());
                 tell();
                 callers.values().removeIf(caller -> caller.state() == Caller.State.IDLE);
@@ -192,6 +212,7 @@ abstract class TableClientProcess implements CallerProcess {
             if (caller != null && caller.hear(update)) {
                 callers.remove(update.id());
             }
+            listener.hear(update);
         }
         handOnAnswers();
     }

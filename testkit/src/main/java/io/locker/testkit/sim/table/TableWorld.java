@@ -7,6 +7,7 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.protocol.BackendResponse;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.LockTable;
+import io.locker.testkit.sim.merging.SimMerging;
 import io.locker.testkit.sim.world.Caller;
 import io.locker.testkit.sim.world.CallerHabits;
 import io.locker.testkit.sim.world.CallerProcess;
@@ -48,6 +49,7 @@ public abstract class TableWorld implements SimulatedWorld {
     private final List<NetworkLink> links = new ArrayList<>();
     private final TicketNumberCheck tickets = new TicketNumberCheck();
     private final List<Caller> callers = new ArrayList<>();
+    private final SimMerging merging;
     private int born;
     private boolean healed;
     private long healedAt;
@@ -56,12 +58,21 @@ public abstract class TableWorld implements SimulatedWorld {
     TableWorld(long seed, Set<PlantedBug> bugs, boolean keepsText) {
         trace = new Trace(timeline, keepsText);
         dice = new SeededRandom(seed);
+        merging = new SimMerging(this, seed, bugs);
         scenario = TableScenario.of(dice.split(), bugs);
         resource = new SimFencedResource(trace, !bugs.contains(PlantedBug.RESOURCE_UNFENCED));
     }
 
     @Override
     public final void run() {
+        try {
+            runAllPhases();
+        } finally {
+            merging.stop();
+        }
+    }
+
+    private void runAllPhases() {
         trace.detail("scenario", 0, scenario);
         for (int i = 0; i < scenario.size().processes(); i++) {
             start();
@@ -87,6 +98,7 @@ public abstract class TableWorld implements SimulatedWorld {
             }
             caller.live();
         }
+        merging.start(process);
     }
 
     /**
@@ -160,10 +172,11 @@ public abstract class TableWorld implements SimulatedWorld {
     private void drain() {
         draining = true;
         long end = timeline.now() + scenario.patience() * 2;
-        while (callers.stream().anyMatch(caller -> caller.state() != Caller.State.IDLE)) {
+        while (callers.stream().anyMatch(caller -> caller.state() != Caller.State.IDLE) || merging.isBusy()) {
             if (!timeline.step(end)) {
                 throw new Violation(
-                        CheckedProperty.LIVENESS, "Somebody still waits. callers=" + callers + " in=" + processes);
+                        CheckedProperty.LIVENESS,
+                        "Somebody still waits. callers=" + callers + " merging=" + merging + " in=" + processes);
             }
         }
     }
@@ -186,7 +199,7 @@ public abstract class TableWorld implements SimulatedWorld {
 
     @Override
     public final void write(CallerProcess client, HoldChecker.Holding holding) {
-        long delay = ((TableClientProcess) client).link().fate(true);
+        long delay = client.delay();
         if (delay != NetworkLink.NEVER) {
             timeline.after(delay, () -> resource.write(holding.name().value(), holding.token()));
         }
@@ -248,11 +261,7 @@ public abstract class TableWorld implements SimulatedWorld {
         return dice;
     }
 
-    /**
-     * Returns the time to live of sessions.
-     *
-     * @return nanoseconds
-     */
+    @Override
     public final long lease() {
         return scenario.times().lease();
     }

@@ -16,6 +16,20 @@ public interface CallerEnvironment {
     EventScheduler timeline();
 
     /**
+     * Returns what happened.
+     *
+     * @return the trace
+     */
+    Trace trace();
+
+    /**
+     * Returns the time to live of sessions.
+     *
+     * @return nanoseconds
+     */
+    long lease();
+
+    /**
      * Returns what callers are like.
      *
      * @return their habits

@@ -120,12 +120,16 @@ public enum PlantedBug {
     TOGETHER_APART,
     /** Callers do not say who they are, so that nobody can see that they wait for each other. */
     DEADLOCK_UNNOTICED,
-    /** An operation that is submitted again after an unknown outcome gets a new id. */
+    /** The resource takes an operation that is submitted again for a new one, as if it had a new id. */
     WORK_RENUMBERED,
     /** An operation with an unknown outcome is taken for done. */
     WORK_TAKEN_FOR_DONE,
     /** A holder gives the results of merged work to others than those who wait for them. */
     RESULTS_MIXED_UP,
+    /** A worker whose transaction got no answer reports that it has failed. */
+    UNKNOWN_WORK_CALLED_FAILED,
+    /** The resource does not remember that an operation has failed. */
+    FAILURE_FORGOTTEN,
     /** The resource looks at no token. */
     RESOURCE_UNFENCED;
 
@@ -136,5 +140,14 @@ public enum PlantedBug {
      */
     public static Set<PlantedBug> ofServices() {
         return EnumSet.range(EXPIRY_BEGINS_ANEW, DEADLOCK_UNNOTICED);
+    }
+
+    /**
+     * Returns the bugs that only show where callers merge their work.
+     *
+     * @return those bugs
+     */
+    public static Set<PlantedBug> ofMerging() {
+        return EnumSet.range(WORK_RENUMBERED, FAILURE_FORGOTTEN);
     }
 }

@@ -7,13 +7,6 @@ public interface SimulatedWorld extends CallerEnvironment {
     void run();
 
     /**
-     * Returns what happened.
-     *
-     * @return the trace
-     */
-    Trace trace();
-
-    /**
      * Returns how many faults happened.
      *
      * @return the number, without those of the network

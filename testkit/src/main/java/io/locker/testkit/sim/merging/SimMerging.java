@@ -1,0 +1,94 @@
+package io.locker.testkit.sim.merging;
+
+import io.locker.testkit.sim.world.CallerEnvironment;
+import io.locker.testkit.sim.world.CallerProcess;
+import io.locker.testkit.sim.world.PlantedBug;
+import io.locker.testkit.sim.world.SeededRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** All merging in one world: the callers of each process, and the resource that they share. */
+public final class SimMerging {
+    private static final int WORLDS_PERMILLE = 100;
+
+    private final CallerEnvironment world;
+    private final SeededRandom dice;
+    private final MergedWorkChecker checker = new MergedWorkChecker();
+    private final SimMergeResource resource;
+    private final List<SimMergingClient> clients = new ArrayList<>();
+    private final Set<String> computedResults = new HashSet<>();
+    private final int callersPerProcess;
+    private int computations;
+
+    /**
+     * Prepares merging in a world. One world in ten has any, because real threads are slow; every world has it if a bug
+     * of merging is planted.
+     *
+     * @param world the world
+     * @param seed its seed
+     * @param bugs what is wrong in it on purpose
+     */
+    public SimMerging(CallerEnvironment world, long seed, Set<PlantedBug> bugs) {
+        this.world = world;
+        dice = new SeededRandom(SeededRandom.mix(seed));
+        resource = new SimMergeResource(world, checker);
+        boolean merges = dice.chance(WORLDS_PERMILLE) || !Collections.disjoint(bugs, PlantedBug.ofMerging());
+        callersPerProcess = merges ? 1 + dice.below(3) : 0;
+    }
+
+    /**
+     * Starts the callers of a new process, if this world has any.
+     *
+     * @param process the process
+     */
+    public void start(CallerProcess process) {
+        if (callersPerProcess > 0) {
+            SimMergingClient client = new SimMergingClient(this, world, process, dice.split());
+            clients.add(client);
+            for (int i = 0; i < callersPerProcess; i++) {
+                client.callNext();
+            }
+        }
+    }
+
+    /**
+     * Says whether a caller waits or a worker runs in a living process.
+     *
+     * @return whether one does
+     */
+    public boolean isBusy() {
+        return clients.stream().anyMatch(SimMergingClient::isBusy);
+    }
+
+    /** Ends all threads, when the world has ended in any way. */
+    public void stop() {
+        clients.forEach(SimMergingClient::stop);
+    }
+
+    MergedWorkChecker checker() {
+        return checker;
+    }
+
+    SimMergeResource resource() {
+        return resource;
+    }
+
+    /** The results of computations that some caller has got. */
+    Set<String> computedResults() {
+        return computedResults;
+    }
+
+    /** Returns a result that no other computation has. */
+    String nextComputation() {
+        computations++;
+        return "computation " + computations;
+    }
+
+    @Override
+    public String toString() {
+        return clients.stream().filter(SimMergingClient::isBusy).toList().toString();
+    }
+}
