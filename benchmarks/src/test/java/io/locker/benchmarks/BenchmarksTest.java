@@ -90,7 +90,8 @@ class BenchmarksTest {
         assertThat(BenchmarkOutput.of(temp, "merge", small, "--callers=2", "--rounds=1", "--warmup=1", "--seconds=1"))
                 .contains("\"redis 2\":{")
                 .contains("\"merged\":[")
-                .contains("\"redis flights\":{");
+                .contains("\"redis flights\":{")
+                .contains("\"redis distant flights\":{");
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class MergeTrial implements Trial {
     private final int time;
     private final int flights;
     private final int kills;
+    private final Duration latency;
     private final Path results;
     private final ThroughputPlot plot;
 
@@ -86,6 +88,7 @@ public final class MergeTrial implements Trial {
         time = settings.number("seconds", 1) * 1_000;
         flights = settings.number("flights", 15);
         kills = settings.number("kills", 3);
+        latency = Duration.ofMillis(settings.number("latency", 100));
         results = settings.results();
         plot = new ThroughputPlot(callers);
         settings.directory();
@@ -115,23 +118,34 @@ public final class MergeTrial implements Trial {
 
     private void run(Place place, String locks, String row, Report report) throws Exception {
         report.note("Locks in " + place.title() + ", the row in PostgreSQL, which forces every commit to its disk.");
-        List<JavaProcess> processes = new ArrayList<>();
-        try {
-            for (int i = 0; i < PROCESSES; i++) {
-                processes.add(JavaProcess.start(JVM, IncrementProcess.class, List.of(locks, place.title(), row)));
-            }
-            for (JavaProcess process : processes) {
-                process.awaitLine(IncrementProcess.READY);
-            }
+        withProcesses(List.of(locks, place.title(), row), processes -> {
             for (String way : List.of("locked", "merged", "locked", "merged")) {
                 List<long[]> unused = round(processes, way, 4 * PROCESSES, warmup / 4);
             }
             compare(place, processes, row, report);
-            measureFlights(place, processes, report);
+            measureFlights(place.title() + " flights", processes, report);
             for (int seed = 0; seed < kills; seed++) {
                 mergeBesideDyingHolder(processes, List.of(locks, place.title(), row, "" + seed), row);
             }
             report.note("The sum is exact after " + kills + " holders have died in their turn.");
+        });
+        measureDistantFlights(place, locks, row, report);
+    }
+
+    private interface Measurement {
+        void run(List<JavaProcess> processes) throws Exception;
+    }
+
+    private static void withProcesses(List<String> args, Measurement measurement) throws Exception {
+        List<JavaProcess> processes = new ArrayList<>();
+        try {
+            for (int i = 0; i < PROCESSES; i++) {
+                processes.add(JavaProcess.start(JVM, IncrementProcess.class, args));
+            }
+            for (JavaProcess process : processes) {
+                process.awaitLine(IncrementProcess.READY);
+            }
+            measurement.run(processes);
         } finally {
             processes.forEach(JavaProcess::close);
         }
@@ -185,24 +199,47 @@ public final class MergeTrial implements Trial {
         }
     }
 
-    private void measureFlights(Place place, List<JavaProcess> processes, Report report) throws IOException {
+    /** Measures flights at a distance too, where round trips take longer than the waking of 200 threads. */
+    private void measureDistantFlights(Place place, String locks, String row, Report report) throws Exception {
+        int port = URI.create(locks).getPort();
+        try (DelayProxy proxy = new DelayProxy(port, latency)) {
+            String distant = locks.replace(":" + port, ":" + proxy.port());
+            withProcesses(List.of(distant, place.title(), row), processes -> {
+                List<long[]> unused = round(processes, "flight", FLIGHT_CALLERS, COMPUTATION_MILLIS);
+                report.note("The same, with " + latency.toMillis() + " ms more for each round trip.");
+                measureFlights(place.title() + " distant flights", processes, report);
+            });
+        }
+    }
+
+    private void measureFlights(String title, List<JavaProcess> processes, Report report) throws IOException {
         List<long[]> all = new ArrayList<>();
-        LongStream.Builder longest = LongStream.builder();
+        LongStream.Builder delays = LongStream.builder();
+        LongStream.Builder waits = LongStream.builder();
         for (int i = 0; i < flights; i++) {
             List<long[]> answers = round(processes, "flight", FLIGHT_CALLERS, COMPUTATION_MILLIS);
-            longest.add(column(answers, 1).max().orElseThrow());
+            delays.add(column(answers, 1).max().orElseThrow());
+            waits.add(column(answers, 3).max().orElseThrow());
             all.addAll(answers);
         }
-        Samples delays = Samples.of(longest.build());
+        Samples delay = Samples.of(delays.build());
+        Samples wait = Samples.of(waits.build());
         long computations = column(all, 0).sum();
-        report.keep(place.title() + " flights", Map.of("computations", computations, "delays", delays.toList()));
+        report.keep(title, Map.of("computations", computations, "delays", delay.toList(), "waits", wait.toList()));
         report.table(
-                List.of("flights", "computations", "last result after, p50 ms", "longest ms", "a read, ms"),
+                List.of(
+                        "flights",
+                        "computations",
+                        "last result after, p50 ms",
+                        "longest ms",
+                        "wait beyond the computation, p50 ms",
+                        "a read, ms"),
                 List.of(List.of(
                         Integer.toString(flights),
                         Long.toString(computations),
-                        Report.millis(delays.median()),
-                        Report.millis(delays.max()),
+                        Report.millis(delay.median()),
+                        Report.millis(delay.max()),
+                        Report.millis(wait.median()),
                         Report.millis(Samples.of(column(all, 2)).median()))));
     }
 

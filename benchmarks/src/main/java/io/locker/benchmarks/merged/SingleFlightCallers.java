@@ -18,29 +18,43 @@ import java.util.stream.LongStream;
  * monotonic clock that the processes of a Linux machine share, so each caller knows how much later it heard.
  */
 final class SingleFlightCallers {
-    private static final int ROUND_TRIPS = 20;
+    private static final int ROUND_TRIPS = 5;
+
+    /** The reads must not disturb the callers of other processes. */
+    private static final Duration QUIET = Duration.ofMillis(100);
 
     private SingleFlightCallers() {}
 
-    /** Returns how many computations ran here, the longest delay of a result, and a round trip, in nanoseconds. */
+    /** How late one caller got the result: after the end of the computation, and beyond its length. */
+    private record Delays(long afterTheEnd, long beyondTheLength) {}
+
+    /**
+     * Returns how many computations ran here, the longest delay of a result, a round trip, and the longest wait beyond
+     * the length of the computation. Times are in nanoseconds.
+     */
     static String ask(Locker locker, ExecutorService threads, int callers, Duration computing) throws Exception {
-        long roundTrip = Samples.of(LongStream.generate(() -> roundTrip(locker)).limit(ROUND_TRIPS))
-                .median();
         SingleFlight<String> flight = locker.singleFlight("flight");
         AtomicInteger computations = new AtomicInteger();
-        Callable<Long> caller = () -> {
+        Callable<Delays> caller = () -> {
+            long asked = System.nanoTime();
             long ended = Long.parseLong(flight.get(() -> {
                 computations.incrementAndGet();
                 Await.letPass(computing);
                 return Long.toString(System.nanoTime());
             }));
-            return System.nanoTime() - ended;
+            long now = System.nanoTime();
+            return new Delays(now - ended, now - asked - computing.toNanos());
         };
-        long longest = 0;
-        for (Future<Long> delay : threads.invokeAll(Collections.nCopies(callers, caller))) {
-            longest = Math.max(longest, delay.get());
+        long delay = 0;
+        long wait = 0;
+        for (Future<Delays> one : threads.invokeAll(Collections.nCopies(callers, caller))) {
+            delay = Math.max(delay, one.get().afterTheEnd());
+            wait = Math.max(wait, one.get().beyondTheLength());
         }
-        return computations + " " + longest + " " + roundTrip;
+        Await.letPass(QUIET);
+        long roundTrip = Samples.of(LongStream.generate(() -> roundTrip(locker)).limit(ROUND_TRIPS))
+                .median();
+        return computations + " " + delay + " " + roundTrip + " " + wait;
     }
 
     private static long roundTrip(Locker locker) {
