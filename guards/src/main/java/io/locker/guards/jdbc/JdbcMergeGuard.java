@@ -152,7 +152,8 @@ public final class JdbcMergeGuard {
      * commits the token, and looks the operations up.
      *
      * <p>An operation that has failed by itself is not tried again. Its failure is stored, because a later holder may
-     * still find a copy of it in an old claim.
+     * still find a copy of it in an old claim. Without the hold, nobody hears of the failure, and the next holder
+     * tries.
      */
     private <O, R> boolean isAppliedAlready(DataSource connections, MergeBatch<O, R> batch, Throwable failure) {
         List<MergedOperation<O, R>> fresh = new ArrayList<>();
@@ -161,24 +162,26 @@ public final class JdbcMergeGuard {
                 Map<String, AppliedOperations> applied = lookUp(connection, batch);
                 fresh.clear();
                 fresh.addAll(settleApplied(batch, applied));
-                if (!fresh.isEmpty() && batch.operations().size() == 1) {
+                if (!fresh.isEmpty()
+                        && batch.operations().size() == 1
+                        && batch.hold().isValid()) {
                     fresh.get(0).fail(failure.toString());
                     store(connection, batch, fresh, applied);
                 }
             });
             return fresh.isEmpty();
-        } catch (Exception e) {
+        } catch (Exception | Error e) {
             throw unknown(batch, failure, e);
         }
     }
 
-    private static OutcomeUnknownException unknown(MergeBatch<?, ?> batch, Throwable failure, Exception ofLookUp) {
+    private static OutcomeUnknownException unknown(MergeBatch<?, ?> batch, Throwable failure, Throwable ofLookUp) {
         String sentence = ofLookUp instanceof SQLException
-                ? "The guard cannot use its tables, so it cannot tell whether the batch is applied. Check that the"
-                        + " database is up, and that createTables has run."
+                ? "The guard cannot use its tables, so it cannot tell whether the batch is applied. If they are"
+                        + " missing, call createTables."
                 : "The batch failed, and the guard cannot tell whether another holder has applied it.";
         OutcomeUnknownException unknown = new OutcomeUnknownException(
-                sentence + " name=" + batch.hold().name().value() + " why=" + failure, failure);
+                sentence + " name=" + batch.hold().name().value() + " why=" + ofLookUp, failure);
         unknown.addSuppressed(ofLookUp);
         return unknown;
     }

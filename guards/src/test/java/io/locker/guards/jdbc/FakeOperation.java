@@ -30,6 +30,10 @@ final class FakeOperation implements MergedOperation<Integer, String> {
 
     /** What a holder with a token is given. */
     static MergeBatch<Integer, String> batch(FencingToken token, FakeOperation... operations) {
+        return batch(token, true, operations);
+    }
+
+    static MergeBatch<Integer, String> batch(FencingToken token, boolean isValid, FakeOperation... operations) {
         Hold hold = (Hold) Proxy.newProxyInstance(
                 Hold.class.getClassLoader(),
                 new Class<?>[] {Hold.class},
@@ -37,7 +41,7 @@ final class FakeOperation implements MergedOperation<Integer, String> {
                     case "name" -> NAME;
                     case "mode" -> LockMode.EXCLUSIVE;
                     case "token" -> token;
-                    case "isValid" -> true;
+                    case "isValid" -> isValid;
                     case "lost" -> new CompletableFuture<Loss>();
                     default -> throw new UnsupportedOperationException(method.getName());
                 });

@@ -146,6 +146,19 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
     }
 
     @Test
+    void whatFailsUnderALostHoldIsLeftToTheNextHolder() throws Exception {
+        MergePoint.Worker<Integer, String> failing = merge.worker(connections, (connection, batch) -> {
+            throw new IllegalStateException("The hold is lost.");
+        });
+        assertThatThrownBy(() -> failing.apply(FakeOperation.batch(FIVE, false, operation("a", 1, 10))))
+                .hasMessage("The hold is lost.");
+
+        worker().apply(FakeOperation.batch(SIX, operation("a", 1, 10)));
+
+        assertThat(get()).isEqualTo(10);
+    }
+
+    @Test
     void withoutItsTableTheGuardSaysHowToMakeIt() {
         JdbcMergeGuard unprepared = new JdbcMergeGuard(new JdbcGuard(), "never_created");
 
