@@ -11,8 +11,9 @@ import java.util.concurrent.Callable;
  * String report = locker.singleFlight("report").get(() -> compute());
  * }</pre>
  *
- * <p>Nothing is kept: whoever asks after the result is there has it computed anew. The result may have been computed
- * from what was there shortly before the question.
+ * <p>Nothing is kept: once a caller has got the result, the next call computes anew. But if callers of the same client
+ * still wait, a new call joins them, and may get a result that another process already has. So the result may have been
+ * computed from what was there shortly before the call.
  *
  * <ul>
  *   <li><b>Failure</b>: if the computation throws, all who wait for it get an {@link OperationFailedException} with the

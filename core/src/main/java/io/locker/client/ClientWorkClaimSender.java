@@ -196,20 +196,19 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         }
 
         @Override
-        public void settleUnlessOthersWait(Map<String, String> results) {
-            settle(results, true);
+        public boolean settleUnlessOthersWait(Map<String, String> results) {
+            return !(settle(results, true) instanceof ClaimUpdate.Done done && done.heldBack());
         }
 
         @Override
         public void settle(Map<String, String> results) {
-            settle(results, false);
+            ClaimUpdate unused = settle(results, false);
         }
 
-        private void settle(Map<String, String> results, boolean unlessOthersWait) {
+        private ClaimUpdate settle(Map<String, String> results, boolean unlessOthersWait) {
             Map<ClaimId, String> byClaim = new LinkedHashMap<>();
             results.forEach((claim, result) -> byClaim.put(ClaimId.parse(claim), result));
-            ClaimUpdate unused =
-                    hold.changes().answerTo(new LockOperation.Settle(handle.id(), byClaim, unlessOthersWait));
+            return hold.changes().answerTo(new LockOperation.Settle(handle.id(), byClaim, unlessOthersWait));
         }
 
         @Override

@@ -127,7 +127,7 @@ final class MergeQueue {
         MergeWorkerConfig work = next.get(0).work();
         WorkClaim claim;
         try {
-            // Who merges sees new claims in the answers to its results. Who computes sends nothing until the end.
+            // A holder that merges sees new claims whenever it sends results. One that computes must be woken.
             claim = claims.claim(name, WorkFormat.encode(parcel(next)), work.purpose(), work.isFlight());
         } catch (RuntimeException e) {
             tryAgain(next, e, false);

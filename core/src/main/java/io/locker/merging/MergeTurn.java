@@ -7,7 +7,6 @@ import io.locker.merging.WorkFormat.Numbered;
 import io.locker.merging.WorkFormat.Parcel;
 import io.locker.spi.TimeSource;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -120,10 +119,10 @@ final class MergeTurn {
      * so whoever asks after a caller has got it starts a new computation.
      */
     private void computeForAll(MergeWorkerConfig work) {
-        if (!goesOn()) {
+        EncodedOperation first = own.values().iterator().next();
+        if (!goesOn() || !isToBeDone(first)) {
             return;
         }
-        EncodedOperation first = own.values().iterator().next();
         new BatchApplier(turn.hold(), work.worker()).apply(List.of(first));
         if (!turn.hold().isValid()) {
             return;
@@ -135,20 +134,21 @@ final class MergeTurn {
         tell();
     }
 
-    /** Saves a round trip if all who wait are known here. False if nobody was told; then all are known now. */
+    /**
+     * Saves a round trip if all who wait are known here. Returns false if nobody was told. After a failed request the
+     * results may have arrived, so claims that are not known here start a new computation.
+     */
     private boolean tellUnlessOthersWait() {
         Map<String, String> results = resultsOfOthers();
         try {
-            turn.settleUnlessOthersWait(results);
-        } catch (LockException | IllegalStateException e) {
-            return !results.isEmpty(); // they may have been told
-        }
-        boolean wereTold =
-                !results.isEmpty() && Collections.disjoint(requests.waiting().keySet(), results.keySet());
-        if (wereTold) {
+            if (!turn.settleUnlessOthersWait(results)) {
+                return false;
+            }
             markTold(results.keySet());
+            return true;
+        } catch (LockException | IllegalStateException e) {
+            return !results.isEmpty() || !requests.settle(Map.of());
         }
-        return wereTold;
     }
 
     /** The release must not overtake results that are on their way, or the next holder would repeat their work. */

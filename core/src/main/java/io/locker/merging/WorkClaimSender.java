@@ -159,7 +159,7 @@ public interface WorkClaimSender {
         Map<String, String> waiting();
 
         /**
-         * Says whether {@link #waiting} asks the backend each time, and so misses nobody.
+         * Says whether {@link #waiting} asks the backend each time.
          *
          * @return true for a service
          */
@@ -167,11 +167,11 @@ public interface WorkClaimSender {
 
         /**
          * Like {@link #settle}, but tells nobody unless the backend can make sure that no other claim waits with work.
-         * Afterwards, {@link #waiting} misses nobody who came before this call.
          *
          * @param results what came of the work, by claim
+         * @return false if nobody was told; {@link #waiting} then shows the claims that came before this call
          */
-        void settleUnlessOthersWait(Map<String, String> results);
+        boolean settleUnlessOthersWait(Map<String, String> results);
 
         /**
          * Ends the waiting of claims whose work is done. Who does not wait any more is passed over.

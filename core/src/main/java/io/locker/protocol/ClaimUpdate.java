@@ -179,6 +179,16 @@ public sealed interface ClaimUpdate {
      * A value is attached, results are handed over, or the holds are broken.
      *
      * @param id the operation
+     * @param heldBack whether results were not handed over, because others may wait too
      */
-    record Done(ClaimId id) implements ClaimUpdate {}
+    record Done(ClaimId id, boolean heldBack) implements ClaimUpdate {
+        /**
+         * All of the operation is done.
+         *
+         * @param id the operation
+         */
+        public Done(ClaimId id) {
+            this(id, false);
+        }
+    }
 }

@@ -119,7 +119,7 @@ public sealed interface LockOperation {
      * @param id the claim that holds the lock
      * @param results what the work of each claim gave
      * @param unlessOthersWait whether to hand over nothing if another claim may wait with work. Only a store can make
-     *     sure that none does. The operation is done in both cases
+     *     sure that none does. {@link ClaimUpdate.Done#heldBack} tells what happened
      */
     record Settle(ClaimId id, Map<ClaimId, String> results, boolean unlessOthersWait) implements LockOperation {
         /**

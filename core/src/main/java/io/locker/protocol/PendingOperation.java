@@ -8,7 +8,6 @@ import io.locker.statemachine.LockAttachment;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.OperationContext;
 import io.locker.statemachine.Reply;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,16 +102,9 @@ final class PendingOperation {
                 && settle.results().containsKey(claim);
     }
 
-    /** Whether the write that carries it must have seen the whole inbox. */
+    /** Whether it hands over results only if no other claim waits with work. Not once they may have arrived. */
     boolean settlesUnlessOthersWait() {
-        return operation instanceof LockOperation.Settle settle && settle.unlessOthersWait();
-    }
-
-    private static Map<ClaimId, String> resultsToHandOver(LockOperation.Settle settle, LockState state) {
-        boolean holdsBack = settle.unlessOthersWait()
-                && state.waitingWork().stream()
-                        .anyMatch(claim -> !settle.results().containsKey(claim.id()));
-        return holdsBack ? Map.of() : settle.results();
+        return operation instanceof LockOperation.Settle settle && settle.unlessOthersWait() && !maybeDone;
     }
 
     private boolean draws() {
@@ -158,7 +150,10 @@ final class PendingOperation {
             return state.attach(at, new LockAttachment(attach.text(), 0, until), context);
         }
         if (operation instanceof LockOperation.Settle settle) {
-            return state.settle(at, resultsToHandOver(settle, state), context);
+            boolean holdsBack = settlesUnlessOthersWait()
+                    && state.grant(at).isPresent()
+                    && !state.waitingWork().stream().allMatch(claim -> settles(claim.id()));
+            return holdsBack ? Reply.BUSY : state.settle(at, settle.results(), context);
         }
         LockOperation.BreakHolds breaking = (LockOperation.BreakHolds) operation;
         boolean held = !state.grants().isEmpty() || !state.lingering().isEmpty();
@@ -179,8 +174,7 @@ final class PendingOperation {
         if (operation instanceof LockOperation.Acquire) {
             return needOfAcquire(standing, reply);
         }
-        if (operation instanceof LockOperation.Settle settle
-                && resultsToHandOver(settle, before).isEmpty()) {
+        if (operation instanceof LockOperation.Settle settle && settle.results().isEmpty()) {
             return RequiredStep.NOTHING; // it asks for the record as it is now
         }
         if (operation instanceof LockOperation.Withdraw) {

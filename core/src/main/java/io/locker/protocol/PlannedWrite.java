@@ -65,7 +65,7 @@ final class PlannedWrite {
         }
 
         private boolean needsExpiryCheck() {
-            return reply instanceof Reply.Busy && !pending.deadSessionsChecked;
+            return reply instanceof Reply.Busy && !pending.deadSessionsChecked && !pending.settlesUnlessOthersWait();
         }
     }
 

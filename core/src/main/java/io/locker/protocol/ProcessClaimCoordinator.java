@@ -302,6 +302,8 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
         } else if (reply instanceof Reply.Done
                 || (operation instanceof LockOperation.ReleaseOne && reply instanceof Reply.Released)) {
             tell(new ClaimUpdate.Done(operation.id()));
+        } else if (operation instanceof LockOperation.Settle && reply instanceof Reply.Busy) {
+            tell(new ClaimUpdate.Done(operation.id(), true));
         } else if (ClaimUpdate.isRefusal(reply)) {
             convertsNoMore(claim, operation);
             tell(ClaimUpdate.refused(operation.id(), reply));

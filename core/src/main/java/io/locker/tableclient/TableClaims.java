@@ -185,7 +185,8 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             if (operation instanceof LockOperation.Attach attach && reply instanceof Reply.Done) {
                 claim.attached(attach, now);
             }
-            changed(claim, operation, reply);
+            boolean heldBack = operation instanceof LockOperation.Settle settle && settle.unlessOthersWait();
+            changed(claim, operation, heldBack && reply instanceof Reply.Done ? Reply.BUSY : reply);
         }
     }
 

@@ -164,11 +164,13 @@ final class FakeLock {
         }
 
         @Override
-        public void settleUnlessOthersWait(Map<String, String> results) {
+        public boolean settleUnlessOthersWait(Map<String, String> results) {
             conditionalSettleBegun.complete(true);
             resultsMayArrive.join();
             synchronized (FakeLock.this) {
-                settle(results.keySet().containsAll(waiting().keySet()) ? results : Map.of());
+                boolean knowsAll = results.keySet().containsAll(waiting().keySet());
+                settle(knowsAll ? results : Map.of());
+                return knowsAll;
             }
         }
 

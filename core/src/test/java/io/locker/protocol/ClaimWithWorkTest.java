@@ -186,8 +186,22 @@ class ClaimWithWorkTest {
         a.wants(new LockOperation.Settle(HOLDER, Map.of(WAITER, "3"), true));
 
         assertThat(a.runs()).isOne();
-        assertThat(a.last(HOLDER)).containsExactly(new ClaimUpdate.Done(HOLDER));
+        assertThat(a.last(HOLDER)).containsExactly(new ClaimUpdate.Done(HOLDER, true));
         assertThat(a.work()).containsExactly("add 2", "add 3");
+    }
+
+    @Test
+    void resultsThatMayHaveArrivedAreNotSaidToBeHeldBack() {
+        bWaits();
+        a.looks();
+        a.wants(new LockOperation.Settle(HOLDER, Map.of(WAITER, "3"), true));
+        a.isNotAnswered(true);
+        b.acquires(NEXT, "add 3");
+        b.runs();
+
+        a.runs();
+
+        assertThat(a.last(HOLDER)).containsExactly(new ClaimUpdate.Done(HOLDER));
     }
 
     private Set<String> wokenBy(ClaimId id, LockOperation.WaitMode waitMode) {

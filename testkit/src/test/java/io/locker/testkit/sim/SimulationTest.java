@@ -44,7 +44,7 @@ final class SimulationTest {
          * What the first seeds amount to, on every Java. A change of the protocol, the machine or the worlds changes
          * it; take over what this test says then.
          */
-        private static final long HASH = -5924189492290615052L;
+        private static final long HASH = 3446258109140746089L;
 
         private static final SimulationBatch FIRST = new SimulationBatch(0, 200);
 

@@ -105,11 +105,14 @@ final class SimMergingClient {
         askingForComputation++;
         Callable<String> computation = () -> {
             threads.sleep(dice.between(0, PAUSE));
+            if (dice.chance(100)) {
+                throw new IllegalStateException("The computation has failed.");
+            }
             return all.nextComputation();
         };
         onThread(call, () -> flight.get(computation, timeout), (result, failure) -> {
             askingForComputation--;
-            if (result == null && !(failure instanceof LockException)) {
+            if (result == null && !(failure instanceof LockException || failure instanceof OperationFailedException)) {
                 throw new IllegalStateException("A caller got a failure that it must not. why=" + failure, failure);
             }
             if (result != null && known.contains(result)) {
@@ -143,9 +146,19 @@ final class SimMergingClient {
             String told = failure == null ? result : failure.getClass().getSimpleName();
             world.trace().note("is told", process.number(), call + " " + told);
             open.remove(call);
+            requireNoCrash(failure);
             check.accept(result, failure);
             callNext();
         }));
+    }
+
+    /** Merging turns a crash of its own into an unknown outcome, which callers accept. */
+    private static void requireNoCrash(@Nullable Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (String.valueOf(cause.getMessage()).startsWith("Merging failed")) {
+                throw new IllegalStateException("Merging has crashed. why=" + cause.getCause(), cause);
+            }
+        }
     }
 
     /** Whether a caller waits, or a worker runs. */

@@ -102,16 +102,16 @@ final class SimTurn implements Turn {
     }
 
     @Override
-    public void settleUnlessOthersWait(Map<String, String> results) {
-        send(new LockOperation.Settle(id, byClaim(results), true));
+    public boolean settleUnlessOthersWait(Map<String, String> results) {
+        return !send(new LockOperation.Settle(id, byClaim(results), true)).heldBack();
     }
 
     @Override
     public void settle(Map<String, String> results) {
-        send(new LockOperation.Settle(id, byClaim(results)));
+        ClaimUpdate unused = send(new LockOperation.Settle(id, byClaim(results)));
     }
 
-    private void send(LockOperation operation) {
+    private ClaimUpdate.Done send(LockOperation operation) {
         CompletableFuture<ClaimUpdate> answer = new CompletableFuture<>();
         threads.soon(() -> {
             settled = answer;
@@ -127,9 +127,10 @@ final class SimTurn implements Turn {
         if (answer.join() instanceof ClaimUpdate.Failed failed) {
             throw failed.why();
         }
-        if (answer.join() instanceof ClaimUpdate.Lost) {
-            throw new LockLostException(lost.join(), null, null);
+        if (answer.join() instanceof ClaimUpdate.Done done) {
+            return done;
         }
+        throw new LockLostException(lost.join(), null, null);
     }
 
     private Map<ClaimId, String> byClaim(Map<String, String> results) {
