@@ -76,6 +76,15 @@ public final class SessionDriver {
         }
     }
 
+    boolean isLossTold() {
+        guard.lock();
+        try {
+            return lossTold;
+        } finally {
+            guard.unlock();
+        }
+    }
+
     /** Sees to it that the store has recorded the session, on the caller's thread. */
     void open() {
         if (phase() != SessionLifecycle.Phase.NEW) {

@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /** The living sessions of a client: in each backend that it uses, one for each lease in use. */
 public final class SessionPool {
@@ -23,6 +25,9 @@ public final class SessionPool {
     private final ClientContext client;
     private final ReentrantLock guard = new ReentrantLock();
     private final Map<Use, SessionDriver> byUse = new LinkedHashMap<>();
+    /** Sessions that were replaced before their claims heard of the loss. Closing the client must end those too. */
+    private final List<SessionDriver> replaced = new ArrayList<>();
+
     private boolean closed;
 
     public SessionPool(ClientContext client) {
@@ -65,7 +70,8 @@ public final class SessionPool {
             if (closed) {
                 throw new IllegalStateException("The client is closed.");
             }
-            byUse.values().removeIf(session -> session.overdue() != null || session.isOver());
+            replaced.removeIf(SessionDriver::isLossTold);
+            byUse.values().removeIf(this::retireIfOver);
             SessionDriver present = byUse.get(use);
             if (present != null) {
                 return present;
@@ -86,6 +92,14 @@ public final class SessionPool {
         } finally {
             guard.unlock();
         }
+    }
+
+    private boolean retireIfOver(SessionDriver session) {
+        if (session.overdue() == null) {
+            return session.isOver();
+        }
+        replaced.add(session);
+        return true;
     }
 
     /** An id of 130 random bits, so that none is ever used twice. */
@@ -134,7 +148,8 @@ public final class SessionPool {
         guard.lock();
         try {
             closed = true;
-            return List.copyOf(byUse.values());
+            replaced.removeIf(SessionDriver::isLossTold);
+            return Stream.concat(replaced.stream(), byUse.values().stream()).toList();
         } finally {
             guard.unlock();
         }
