@@ -30,7 +30,7 @@ final class CommonOptions {
         return CliLockerFactory.displayAddress(at);
     }
 
-    /** For commands that only look: if no store is at the given path, says so and returns true. */
+    /** For commands that take no lock: if no store is at the given path, says so and returns true. */
     boolean reportMissingStore() {
         boolean isMissing = CliLockerFactory.wouldCreateStoreAtGivenPath(at);
         if (isMissing) {

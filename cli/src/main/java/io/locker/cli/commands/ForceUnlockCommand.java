@@ -36,6 +36,9 @@ final class ForceUnlockCommand implements Callable<Integer> {
         if (reason.isBlank()) {
             throw CommandException.usage("--reason must not be empty; the old holder is told why.");
         }
+        if (where.reportMissingStore()) {
+            return ExitCode.OK;
+        }
         try (Locker locker = where.open()) {
             LockInfo before = locker.lock(checked).breakHolds(reason);
             Terminal.say(

@@ -37,6 +37,9 @@ final class WaitCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         String checked = LockNames.checked(name);
         Duration longest = timeout == null ? null : Durations.parse("--timeout", timeout);
+        if (where.reportMissingStore()) {
+            return ExitCode.OK;
+        }
         long start = System.nanoTime();
         WaitAndRetryPolicy retryDeadline = new WaitAndRetryPolicy(longest, false);
         try (Locker locker = retryDeadline.retryUntilDeadline(where::open, WaitCommand::pauseUntil)) {

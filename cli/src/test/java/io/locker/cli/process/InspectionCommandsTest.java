@@ -140,6 +140,7 @@ final class InspectionCommandsTest extends CommandTest {
 
         @Test
         void saysSoWhenNobodyHeldTheLock() {
+            assertThat(run("a", "--", "true").exitCode()).isZero();
             TestProcess unlock = locker("unlock", "--force", "a", "--reason", "a test");
             assertThat(unlock.exitCode()).isZero();
             assertThat(unlock.err()).isEqualTo("locker: Nobody held the lock. name=a\n");

@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code ls} and {@code show} create nothing at a path that the user gave. */
+/** Commands that take no lock create nothing at a path that the user gave. */
 @Tag("one-java")
 final class MissingStoreTest extends CommandTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"ls", "ls --json", "show a", "show --json a"})
+    @ValueSource(strings = {"ls", "ls --json", "show a", "show --json a", "wait a"})
     void aLookPrintsWhatAnEmptyStoreWouldAndCreatesNone(String line) {
         TestProcess missing = locker(line.split(" ", -1));
 
@@ -32,6 +32,14 @@ final class MissingStoreTest extends CommandTest {
         assertThat(empty.exitCode()).isZero();
         assertThat(empty.err()).isEmpty();
         assertThat(missing.out()).isEqualTo(empty.out());
+    }
+
+    @Test
+    void thereIsNothingToUnlockWithoutAStore() {
+        TestProcess unlock = locker("unlock", "--force", "--reason", "stuck", "a");
+
+        assertThat(unlock.err()).contains("No store of locks");
+        assertThat(file("locks")).doesNotExist();
     }
 
     @Test
