@@ -27,6 +27,7 @@ enum Act {
     /** Somebody who has no lane of his own, because he does not stay: what he does is seen at the locker. */
     static final String GUEST = "Dave";
 
+    private static final int COLUMNS = 80;
     private static final List<String> TWO = List.of("Alice", "Bob");
     private static final List<String> THREE = List.of("Alice", "Bob", "Carol");
 
@@ -52,6 +53,19 @@ enum Act {
     /** Returns what happens, for somebody who knows nothing of locks. */
     String caption() {
         return caption;
+    }
+
+    /** Returns the caption in lines that fit a terminal. */
+    List<String> captionLines() {
+        int end = caption.lastIndexOf(' ', COLUMNS - 1);
+        return caption.length() < COLUMNS
+                ? List.of(caption)
+                : List.of(caption.substring(0, end), caption.substring(end + 1));
+    }
+
+    /** Returns whether tokens are shown: only where the locker checks them. */
+    boolean showsTokens() {
+        return this == TOKEN;
     }
 
     /** Returns who has a lane, besides the locker. */

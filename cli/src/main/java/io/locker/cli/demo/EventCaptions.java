@@ -28,15 +28,15 @@ final class EventCaptions {
         return switch (event.kind()) {
             case WAITS -> facts.bags() == 0 ? "wants the lock" : "waits, " + bags(facts.bags());
             case GRANTED ->
-                event.act() == Act.MERGING ? "gets the lock" : "gets lock, token " + tokens.number(facts.token());
+                event.act().showsTokens() ? "gets lock, token " + tokens.number(facts.token()) : "gets the lock";
             case OPENED -> "opens the door";
             case ASLEEP -> "falls asleep";
             case AWAKE -> "wakes up, goes on";
             case PUT -> "puts " + (facts.bags() == 1 ? "a bag" : bags(facts.bags())) + " in";
-            case REFUSED -> "puts a bag in?";
+            case REFUSED -> "tries a bag";
             case RELEASED -> "gives lock back";
             case LOST -> "has lost the lock";
-            case SETTLED -> "bags are in";
+            case SETTLED -> "is served";
             case KILLED -> "is killed";
             case BEGAN, ENDED -> "";
         };
@@ -46,7 +46,7 @@ final class EventCaptions {
     static String effect(DemoEvent event, TokenNumbering tokens) {
         Facts facts = event.facts();
         return switch (event.kind()) {
-            case PUT -> facts.damaged() == 0 ? "✓ " + bags(facts.bags()) + " more" : "✗ " + damage(facts.damaged());
+            case PUT -> facts.damaged() == 0 ? "✓ " + bags(facts.bags()) + " added" : "✗ " + damage(facts.damaged());
             case REFUSED -> "✗ token " + tokens.number(facts.token()) + " is too old";
             default -> "";
         };

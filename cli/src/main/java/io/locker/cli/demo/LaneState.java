@@ -9,7 +9,7 @@ enum LaneState {
     /** Waits for the lock. */
     WAITS("waits"),
     /** Holds the lock. */
-    HOLDS("has the lock"),
+    HOLDS("has lock"),
     /** Is frozen. */
     ASLEEP("asleep with the lock"),
     /** Is frozen, and the lock has passed to somebody else. */
@@ -19,7 +19,7 @@ enum LaneState {
     /** The locker is taken by a guest, who has no lane of his own. */
     TAKEN("held by " + Act.GUEST),
     /** The guest was killed, and nobody else has the lock yet. */
-    DEAD("killed");
+    DEAD(Act.GUEST + " dies");
 
     private final String label;
 

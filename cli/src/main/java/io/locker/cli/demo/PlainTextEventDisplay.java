@@ -18,7 +18,7 @@ final class PlainTextEventDisplay implements DemoEventDisplay {
         if (event.kind() == DemoEvent.Kind.BEGAN) {
             Act act = event.act();
             out.println("Act " + act.number() + ": " + act.title());
-            out.println(act.caption());
+            act.captionLines().forEach(out::println);
         } else if (!doing.isEmpty()) {
             String effect = EventCaptions.effect(event, tokens);
             out.println("  " + pad(EventCaptions.seconds(event.atMillis()), 7) + pad(event.who(), 8) + doing

@@ -118,7 +118,7 @@ final class SvgTimeline {
                     outcome.good() ? "o good" : "o bad",
                     outcome.signed());
             Point end = new Point(right, y(DemoEvent.LOCKER) + LANE + 14);
-            svg.text(end, Anchor.END, "l m", EventCaptions.seconds(lasts));
+            svg.text(end, Anchor.END, "l m", "took " + EventCaptions.seconds(lasts));
         }
 
         private int y(String who) {
@@ -149,7 +149,8 @@ final class SvgTimeline {
         /** What is worth knowing of a state that an event began. */
         private String fact(DemoEvent event) {
             return switch (event.kind()) {
-                case GRANTED -> ", token " + tokens.number(event.facts().token());
+                case GRANTED ->
+                    act.showsTokens() ? ", token " + tokens.number(event.facts().token()) : "";
                 case WAITS ->
                     event.facts().bags() > 0
                             ? " with " + EventCaptions.bags(event.facts().bags())
@@ -163,7 +164,7 @@ final class SvgTimeline {
             /** What it can be called, the longest first. */
             List<String> labels() {
                 String label = state.label();
-                return List.of(label + fact, fact.replaceFirst("^, ", ""), label, label.replaceFirst("[ ,].*", ""), "");
+                return List.of(label + fact, fact.replaceFirst("^, ", ""), label, label.replaceFirst("[ ,].*", ""));
             }
         }
 
@@ -176,7 +177,7 @@ final class SvgTimeline {
             String style = span.state.name().toLowerCase(Locale.ROOT);
             svg.box(new Point(from, y), width, BAR, style);
             String label = span.labels().stream()
-                    .filter(text -> SvgWriter.width(text) + 8 <= width)
+                    .filter(text -> !text.isEmpty() && SvgWriter.width(text) + 4 <= width)
                     .findFirst()
                     .orElse("");
             if (!label.isEmpty()) {
@@ -195,7 +196,19 @@ final class SvgTimeline {
                     svg.line(new Point(x, y(event.who()) + BAR), new Point(x, y + 3), "w " + style);
                     svg.use(event.kind() == Kind.REFUSED ? "no" : bad ? "broken" : "bag", new Point(x, y + 11), style);
                     drawLabel(svg, event, x, y + 16);
+                } else if (event.kind() == Kind.SETTLED) {
+                    drawServed(svg, event);
                 }
+            }
+        }
+
+        /** Ends the wait of somebody whose bags another has put in. */
+        private void drawServed(SvgWriter svg, DemoEvent event) {
+            boolean heldTheLock = events.stream()
+                    .anyMatch(
+                            other -> other.kind() == Kind.GRANTED && other.who().equals(event.who()));
+            if (!heldTheLock) {
+                svg.use("bag", new Point(x(event.atMillis()) - 12, y(event.who()) + 11), "good");
             }
         }
 

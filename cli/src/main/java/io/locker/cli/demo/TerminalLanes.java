@@ -82,7 +82,7 @@ final class TerminalLanes implements DemoEventDisplay {
         lanes = new ArrayList<>(act.people());
         lanes.add(DemoEvent.LOCKER);
         out.println(BOLD + act.number() + "  " + act.title() + RESET);
-        wrap(act.caption()).forEach(out::println);
+        act.captionLines().forEach(out::println);
         StringBuilder heads = new StringBuilder(" ".repeat(TIME_WIDTH));
         lanes.forEach(name -> heads.append(pad(name.equals(DemoEvent.LOCKER) ? "the locker" : name)));
         out.println();
@@ -130,11 +130,6 @@ final class TerminalLanes implements DemoEventDisplay {
 
     private String pad(String text) {
         return text + " ".repeat(Math.max(0, laneWidth() - text.length()));
-    }
-
-    private static List<String> wrap(String text) {
-        int end = text.length() < WIDTH ? text.length() : text.lastIndexOf(' ', WIDTH - 1);
-        return end == text.length() ? List.of(text) : List.of(text.substring(0, end), text.substring(end + 1));
     }
 
     @Override

@@ -110,6 +110,7 @@ final class DemoCommandTest extends CommandTest {
             TestProcess demo = onTerminal(Map.of("TERM", "xterm", "COLUMNS", "80", "NO_COLOR", "1"));
             assertThat(demo.exitCode()).isZero();
             assertThat(demo.out()).contains("Act 1: ").doesNotContain("\u001b");
+            assertThat(demo.out().lines()).allMatch(line -> line.length() < 80);
         }
 
         private TestProcess onTerminal(Map<String, String> environment) {
