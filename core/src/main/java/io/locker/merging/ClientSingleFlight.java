@@ -52,10 +52,11 @@ final class ClientSingleFlight<T> implements SingleFlight<T> {
     }
 
     private OperationOutcome compute(Callable<? extends T> computation) throws Exception {
-        String text = codec.encode(Objects.requireNonNull(computation.call(), "result"));
+        String text = codec.encode(Objects.requireNonNull(computation.call(), "A computation must not return null."));
         return text.length() <= MergeOptions.MAX_TEXT && WorkFormat.isWhole(text)
                 ? OperationOutcome.result(text)
-                : OperationOutcome.failure("The result cannot travel; return the place where it is. length="
-                        + text.length() + " limit=" + MergeOptions.MAX_TEXT);
+                : OperationOutcome.failure(
+                        "The result is too long, or has half a surrogate pair; return where it is stored. length="
+                                + text.length() + " limit=" + MergeOptions.MAX_TEXT);
     }
 }

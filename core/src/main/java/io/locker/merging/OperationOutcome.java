@@ -44,7 +44,7 @@ record OperationOutcome(Kind kind, String text, @Nullable Throwable cause) {
     /** What it means that the worker threw. */
     static OperationOutcome thrown(Throwable failure) {
         boolean isUnknown = failure instanceof OutcomeUnknownException;
-        OperationOutcome told = failure(failure.toString(), failure);
+        OperationOutcome told = failure(isUnknown ? String.valueOf(failure.getMessage()) : failure.toString(), failure);
         return isUnknown ? new OperationOutcome(Kind.UNKNOWN, told.text, failure) : told;
     }
 

@@ -59,7 +59,8 @@ final class TypedBatch<O, R> implements MergeBatch<O, R> {
         @Override
         public String outcome() {
             if (!item.isSettled()) {
-                throw new IllegalStateException("The operation is not settled yet. operation=" + item.id());
+                throw new IllegalStateException(
+                        "The worker has called neither settle nor fail for the operation. operation=" + item.id());
             }
             return item.outcome().encode();
         }
