@@ -113,6 +113,9 @@ final class RabbitConnector {
         factory.setChannelRpcTimeout(millis);
         factory.setShutdownTimeout(millis);
         factory.setThreadFactory(DAEMONS);
+        // A channel that is being closed can throw when its connection ends. Without an executor, that kills the
+        // connection's thread before it has ended the other channels.
+        factory.setShutdownExecutor(threads);
         factory.setExceptionHandler(new QuietExceptionHandler());
         secure(factory, location.security());
         factory.setSocketConfigurator(factory.getSocketConfigurator().andThen(socket::set));
