@@ -38,6 +38,7 @@ final class MissingStoreTest extends CommandTest {
     void thereIsNothingToUnlockWithoutAStore() {
         TestProcess unlock = locker("unlock", "--force", "--reason", "stuck", "a");
 
+        assertThat(unlock.exitCode()).isZero();
         assertThat(unlock.err()).contains("No store of locks");
         assertThat(file("locks")).doesNotExist();
     }
