@@ -191,7 +191,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         }
 
         @Override
-        public boolean asksWhoWaits() {
+        public boolean asksForWaitingWork() {
             return handle.driver().asksForWaitingWork();
         }
 

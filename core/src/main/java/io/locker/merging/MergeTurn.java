@@ -128,7 +128,7 @@ final class MergeTurn {
             return;
         }
         gather(work).forEach(one -> one.settle(first.outcome()));
-        if (!turn.asksWhoWaits() && !tellUnlessOthersWait()) {
+        if (!turn.asksForWaitingWork() && !tellUnlessOthersWait()) {
             gather(work).forEach(one -> one.settle(first.outcome()));
         }
         tell();

@@ -163,7 +163,7 @@ public interface WorkClaimSender {
          *
          * @return true for a service
          */
-        boolean asksWhoWaits();
+        boolean asksForWaitingWork();
 
         /**
          * Like {@link #settle}, but tells nobody unless the backend can make sure that no other claim waits with work.

@@ -159,7 +159,7 @@ final class FakeLock {
         }
 
         @Override
-        public boolean asksWhoWaits() {
+        public boolean asksForWaitingWork() {
             return false;
         }
 

@@ -97,7 +97,7 @@ final class SimTurn implements Turn {
     }
 
     @Override
-    public boolean asksWhoWaits() {
+    public boolean asksForWaitingWork() {
         return client.process().asksForWaitingWork();
     }
 
