@@ -38,6 +38,8 @@ final class FakeLock {
     private final AtomicLong tokens = new AtomicLong();
     /** What was claimed with, in order. */
     final List<String> works = new CopyOnWriteArrayList<>();
+    /** Whether each claim was announced to the holder. */
+    final List<Boolean> announcements = new CopyOnWriteArrayList<>();
     /** What the next claims fail with, each once. */
     final Deque<RuntimeException> failures = new ArrayDeque<>();
 
@@ -225,6 +227,7 @@ final class FakeLock {
                     throw failure;
                 }
                 works.add(work);
+                announcements.add(announced);
                 FakeClaim claim = new FakeClaim(new ClaimId(session, numbers.incrementAndGet()), work);
                 queue.add(claim);
                 grantNext();

@@ -82,6 +82,7 @@ class SingleFlightTest {
         }
         assertThat(computations).hasValue(1);
         assertThat(lock.works).hasSize(4);
+        assertThat(lock.announcements).containsOnly(true);
         assertThat(lock.settles).as("the result leaves with the first request").containsExactly(3);
     }
 
@@ -163,6 +164,14 @@ class SingleFlightTest {
         assertThatThrownBy(() -> flight(lock.client("a")).get(() -> "a".repeat(MergeOptions.MAX_TEXT + 1)))
                 .isInstanceOf(OperationFailedException.class)
                 .hasMessageContaining("limit=60000");
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // the mistake under test
+    void aResultOfNullIsAFailureThatSaysSo() {
+        assertThatThrownBy(() -> flight(lock.client("a")).get(() -> null))
+                .isInstanceOf(OperationFailedException.class)
+                .hasMessageContaining("must not return null");
     }
 
     @Test
