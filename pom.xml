@@ -101,12 +101,14 @@
     <!-- The last Error Prone that runs on 17; the profile jdk-25 takes the current one. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <!-- The one that maven-compiler-plugin brings. -->
+    <plexus-compiler.version>2.17.0</plexus-compiler.version>
     <!-- NullAway's JSpecify mode needs a javac of 22 or later. -->
     <nullaway.jspecify>false</nullaway.jspecify>
     <!-- Packages whose public types and methods must have Javadoc. A module names its own. -->
     <doclint.packages>io.locker,io.locker.api,io.locker.spi</doclint.packages>
 
-    <test.excludedGroups>slow</test.excludedGroups>
+    <test.excludedGroups>ci,slow</test.excludedGroups>
     <test.full>false</test.full>
     <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in the
       testkit runs fewer while the processors are overloaded. -->
@@ -114,8 +116,10 @@
     <test.secondRuns>1</test.secondRuns>
     <!-- The phase of tests tagged "alone", in a module that has some: they run after the others, one class at a time. -->
     <test.alone>none</test.alone>
-    <!-- Tests run much code a few times, and to compile it well takes longer. Empty where they compute for minutes. -->
-    <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.compiler>
+    <!-- Tests run much code a few times, so it does not pay to compile it well or to verify its classes. Empty where
+      they compute for minutes. -->
+    <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.unverified}</test.jvm.compiler>
+    <test.jvm.unverified>-XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.unverified>
     <!-- Huge pages where the system offers them; the other options keep Java quiet where it does not. -->
     <test.jvm.pages>-XX:+UseTransparentHugePages ${test.jvm.quiet}</test.jvm.pages>
     <test.jvm.quiet>-XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -Xlog:pagesize=off</test.jvm.quiet>
@@ -827,6 +831,7 @@
         </property>
       </activation>
       <modules>
+        <module>core-tests</module>
         <module>server</module>
         <module>fuzz</module>
         <module>cli</module>
@@ -900,6 +905,9 @@
           <name>!fast</name>
         </property>
       </activation>
+      <modules>
+        <module>compiler</module>
+      </modules>
       <properties>
         <!-- Error Prone stops at the first class that fails; -Dmaven.compiler.failOnWarning=false shows all warnings. -->
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
@@ -923,18 +931,6 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
               <compilerArgs combine.children="append">
                 <!-- processing: Error Prone's own path offers processors nobody asked for. path: a module of tests alone
                      has no directory of classes, yet Maven puts it on the class path. -->
@@ -942,9 +938,44 @@
                 <!-- What is written is checked everywhere; what is missing, only where others can see it. -->
                 <arg>-Xdoclint:all/private,-missing/package</arg>
                 <arg>-Xdoclint/package:${doclint.packages}</arg>
+              </compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- The gates that the module "compiler" adds to javac, in every module but that one. -->
+      <id>error-prone</id>
+      <activation>
+        <property>
+          <name>!fast</name>
+        </property>
+        <file>
+          <missing>${basedir}/src/main/java/io/locker/compiler</missing>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <dependencies>
+              <dependency>
+                <groupId>io.locker</groupId>
+                <artifactId>locker-compiler</artifactId>
+                <version>${project.version}</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <compilerId>javac-with-error-prone</compilerId>
+              <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
+                <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
+                <arg>-Xep:NullAway:ERROR</arg>
+                <arg>-XepOpt:NullAway:OnlyNullMarked=true</arg>
+                <arg>-XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
               </compilerArgs>
             </configuration>
           </plugin>
@@ -970,7 +1001,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- Also the tests tagged "slow", and the whole contract on each backend. -->
+      <!-- Also the tests tagged "ci" and "slow", and the whole contract on each backend. -->
       <id>full</id>
       <properties>
         <test.excludedGroups />

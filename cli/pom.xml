@@ -133,7 +133,7 @@
                 <root>${project.build.directory}/picocli</root>
               </compileSourceRoots>
               <compilerArgs combine.self="override" />
-              <annotationProcessorPaths combine.self="override" />
+              <compilerId>javac</compilerId>
               <proc>none</proc>
               <showWarnings>false</showWarnings>
               <failOnWarning>false</failOnWarning>
@@ -150,7 +150,7 @@
                 <include>${signals.class}.java</include>
               </includes>
               <compilerArgs combine.self="override" />
-              <annotationProcessorPaths combine.self="override" />
+              <compilerId>javac</compilerId>
               <proc>none</proc>
               <showWarnings>false</showWarnings>
               <failOnWarning>false</failOnWarning>

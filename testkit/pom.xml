@@ -15,9 +15,6 @@
 
   <properties>
     <module.name>io.locker.testkit</module.name>
-    <test.alone>test</test.alone>
-    <!-- No other module is built meanwhile, and these tests start no JVMs. -->
-    <test.threadsPerCore>16</test.threadsPerCore>
     <doclint.packages>io.locker.testkit</doclint.packages>
   </properties>
 

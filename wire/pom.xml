@@ -99,7 +99,7 @@
                 <root>${proto.sources}</root>
               </compileSourceRoots>
               <compilerArgs combine.self="override" />
-              <annotationProcessorPaths combine.self="override" />
+              <compilerId>javac</compilerId>
               <proc>none</proc>
               <showWarnings>false</showWarnings>
               <failOnWarning>false</failOnWarning>

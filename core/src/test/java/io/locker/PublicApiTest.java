@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The public API is what {@code core/api.txt} says, so that no change of it goes unseen.
  *
- * <p>To write the file anew: {@code ./mvnw -pl core test -Dtest=PublicApiTest -Dapi.update}.
+ * <p>To write the file anew: {@code ./mvnw -Dfast -pl core test -Dtest=PublicApiTest -Dapi.update}.
  */
 class PublicApiTest {
 
@@ -37,7 +37,7 @@ class PublicApiTest {
         }
         List<String> written = Files.readAllLines(file);
         assertThat(difference(written, api))
-                .as("If the change is wanted: ./mvnw -pl core test -Dtest=PublicApiTest -Dapi.update")
+                .as("If the change is wanted: ./mvnw -Dfast -pl core test -Dtest=PublicApiTest -Dapi.update")
                 .isEmpty();
         assertThat(api.equals(written))
                 .as("api.txt has the order of the listing")

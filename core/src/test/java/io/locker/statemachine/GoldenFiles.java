@@ -9,7 +9,7 @@ import java.nio.file.Path;
 
 /**
  * Texts that must never change by accident, kept in {@code src/test/resources}. To rewrite them on purpose, and to read
- * the difference before it is committed: {@code ./mvnw -pl core test -Dtest='*Test' -DrewriteGolden=true}.
+ * the difference before it is committed: {@code ./mvnw -Dfast -pl core test -Dtest='*Test' -DrewriteGolden=true}.
  */
 final class GoldenFiles {
     private static final Path FOLDER = Path.of("src", "test", "resources", "io", "locker", "statemachine");

@@ -19,7 +19,7 @@ final class SeededTestRunner {
                 body.accept(new Random(seed));
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError(
-                        "Seed " + seed + " failed. Replay: ./mvnw -pl core test -Dtest=" + test.getSimpleName()
+                        "Seed " + seed + " failed. Replay: ./mvnw -Dfast -pl core test -Dtest=" + test.getSimpleName()
                                 + " -Dseed=" + seed + "\n" + e.getMessage(),
                         e);
             }

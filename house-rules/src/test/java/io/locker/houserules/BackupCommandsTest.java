@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A back-up and a restore as an operator types them, with the exit codes that the documents promise. */
 @Tag("one-java")
+@Tag("ci")
 class BackupCommandsTest {
     private static final Duration AT_MOST = Duration.ofMinutes(3);
     private static final Pattern TOKEN = Pattern.compile("token=([0-9]+)");

@@ -74,7 +74,7 @@ class CompileGatesTest {
     static void buildTheCanaries() throws IOException {
         Path top = REPOSITORY.root().resolve("house-rules/target/canaries");
         delete(top);
-        StringBuilder modules = new StringBuilder();
+        StringBuilder modules = new StringBuilder("<module>../../../compiler</module>");
         for (Canary canary : Canary.values()) {
             plant(top.resolve(canary.module()), canary);
             modules.append("<module>").append(canary.module()).append("</module>");

@@ -92,6 +92,11 @@ class HouseRulesCanaryTest {
                         "ATest.java",
                         "@Tag(\"slow\") @Detects" + "KnownFault(\"A1\")\n",
                         "only slow tests find A1"),
+                arguments(
+                        "every build tests the track record",
+                        "ATest.java",
+                        "\n@Tag(\"ci\")\nclass ATest {\n\n@Detects" + "KnownFault(\"A1\")\n",
+                        "only slow tests find A1"),
                 arguments("Java is cut from examples", "a.md", "```java\nint a;\n```\n", "a.md:1: is code that no"),
                 arguments("Java is cut from examples", "a.md", "```js\nlet a;\n```\n", "a.md:1: is code that no"),
                 arguments(

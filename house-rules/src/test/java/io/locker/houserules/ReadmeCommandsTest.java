@@ -64,6 +64,7 @@ class ReadmeCommandsTest {
 
     @ParameterizedTest
     @MethodSource("serverBlocks")
+    @Tag("ci")
     void theCommandsOfTheServerWork(Markdown.Fence block) {
         List<String> ports = Stream.generate(TestServers::freePort)
                 .distinct()

@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
 /** The track record and the tests name the same faults: what a page claims to be tested is. */
 final class TrackRecordRules {
 
-    private static final String SLOW = "@Tag(\"slow\")";
+    private static final Pattern LEFT_OUT = Pattern.compile("@Tag\\(\"(ci|slow)\"\\)");
+    private static final Pattern CLASS_LEFT_OUT = Pattern.compile("\n" + LEFT_OUT);
     private static final Pattern ANNOTATION = Pattern.compile("@DetectsKnownFault\\(([^)]*)\\)");
     private static final Pattern ID = Pattern.compile("\"([A-Z]\\d+)\"");
     private static final Pattern ROW = Pattern.compile("\\| ([A-Z]\\d+) \\|.*\\| ([^|]*) \\|");
@@ -48,15 +49,15 @@ final class TrackRecordRules {
         return breaches;
     }
 
-    /** Each known fault has a test that is not left to {@code -Pfull}. */
+    /** Each known fault has a test that is not left to CI or to {@code -Pfull}. */
     static List<String> isTestedByEveryBuild(Repository repository) {
         Map<String, Path> onlySlow = new TreeMap<>();
         Set<String> quick = new TreeSet<>();
         for (Path file : repository.javaFiles()) {
             String source = String.join("\n", Repository.lines(file));
-            boolean slowClass = source.contains("\n" + SLOW);
+            boolean slowClass = CLASS_LEFT_OUT.matcher(source).find();
             for (String paragraph : source.split("\n\n", -1)) {
-                if (slowClass || paragraph.contains(SLOW)) {
+                if (slowClass || LEFT_OUT.matcher(paragraph).find()) {
                     faultsIn(paragraph).forEach(id -> onlySlow.put(id, file));
                 } else {
                     quick.addAll(faultsIn(paragraph));

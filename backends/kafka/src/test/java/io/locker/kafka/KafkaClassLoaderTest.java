@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.testkit.process.ApplicationClassLoader;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An application with a class loader of its own opens Kafka from a thread that does not know it. */
+@Tag("ci")
 class KafkaClassLoaderTest {
 
     @Test

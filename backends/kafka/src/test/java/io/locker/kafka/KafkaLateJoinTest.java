@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Somebody who comes to a log of many records, with a snapshot and without one. Prints time and memory. */
 @Timeout(600)
+@Tag("ci")
 final class KafkaLateJoinTest {
     private static final int SOME = 25_001; // the last one releases
     private static final int MANY = 1_000_001;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 
 /** A newcomer to a log that is long already. */
+@Tag("ci")
 final class RabbitLateJoinTest {
     private static final int BATCH = 10_000;
 

@@ -39,6 +39,7 @@ final class DemoCommandTest extends CommandTest {
     }
 
     @Nested
+    @Tag("ci")
     class ANewRun {
 
         @Test

@@ -14,9 +14,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The command on locks in a PostgreSQL database. */
+@Tag("ci")
 final class PostgresCommandTest extends ServerBackendCommandTest {
     private static final String SCHEMA = "locker_cli_" + ProcessHandle.current().pid();
 

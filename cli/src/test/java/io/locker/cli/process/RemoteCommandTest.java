@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.server.TestServers;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the command says when there is no lock server where it is told to go. */
+@Tag("ci")
 final class RemoteCommandTest extends CommandTest {
     private final int port = TestServers.freePort();
 

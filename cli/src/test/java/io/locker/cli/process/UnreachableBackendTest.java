@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The time to wait is also for a place that does not answer yet. */
 @Tag("one-java")
+@Tag("ci")
 final class UnreachableBackendTest extends CommandTest {
     private final TestServer server = TestServers.own(RedisLaunchConfig.PLAIN.with("--requirepass", "right"));
 

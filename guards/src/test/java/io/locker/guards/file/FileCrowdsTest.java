@@ -8,6 +8,7 @@ import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.testkit.Await;
+import io.locker.testkit.ChildJvm;
 import io.locker.testkit.DetectsKnownFault;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,17 +69,15 @@ class FileCrowdsTest {
     }
 
     private void hammer(String kind, int seed, int rounds) throws IOException {
-        processes.add(new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        processes.add(new ProcessBuilder(ChildJvm.command(
                         "-Xmx64m",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
                         FileHammer.class.getName(),
                         kind,
                         directory.toString(),
                         Integer.toString(seed),
-                        Integer.toString(rounds))
+                        Integer.toString(rounds)))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start());
     }

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("one-java")
 @OneAtATime
 @Timeout(120)
+@Tag("ci")
 class CrowdTest {
     private static final long LONG = 600_000;
 

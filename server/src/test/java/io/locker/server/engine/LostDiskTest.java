@@ -95,6 +95,12 @@ final class LostDiskTest {
         return nodes.get(node).status().log();
     }
 
+    /** A leader refuses a transfer while the members change, even one to itself. */
+    private boolean membersAreSettled() {
+        int leader = nodes.leader();
+        return !nodes.log(leader).transferTo(nodes.address(leader)).isCompletedExceptionally();
+    }
+
     private static void delete(Path directory) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
@@ -159,6 +165,7 @@ final class LostDiskTest {
         Await.until(
                 "it has what there is",
                 () -> nodes.get(LOST).ask(table -> table.lock(new LockName("a")).isPresent()));
+        Await.until("the change of members is committed", this::membersAreSettled);
         assertThat(log(nodes.leader()).members())
                 .containsExactlyInAnyOrder(nodes.address(0), nodes.address(1), nodes.address(2));
         int other = nodes.leader() == 0 ? 2 : 0;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OneAtATime
 @Timeout(120)
 @Tag("one-java")
+@Tag("ci")
 class HttpHammerTest {
     private static final int CLIENTS = 12;
     private static final int ROUNDS = 60;

@@ -22,12 +22,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs in other languages take part in a lock. */
 @Timeout(120)
+@Tag("ci")
 class OtherLanguagesTest {
     private static final String LOCK = "shared/by all";
     private static final String ESCAPED = "shared/by%20all";

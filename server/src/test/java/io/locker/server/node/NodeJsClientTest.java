@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(400)
 @Tag("one-java")
+@Tag("ci")
 class NodeJsClientTest {
     private static final Path EXAMPLES = Path.of("..", "examples", "node");
     /** Where it does not matter. */

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OneAtATime
 @Timeout(400)
 @Tag("one-java")
+@Tag("ci")
 final class FullDiskTest {
     private static final int MEGABYTES = 48;
     private static final int AT_ONCE = 100;

@@ -2,6 +2,7 @@ package io.locker.server.process;
 
 import io.locker.server.NodeAddress;
 import io.locker.server.command.ServerMain;
+import io.locker.testkit.ChildJvm;
 import io.locker.testkit.server.ServerLaunchConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -54,8 +55,7 @@ record NodeLaunchConfig(NodeAddress self, List<NodeAddress> nodes, List<String> 
     @Override
     public List<String> command(ServerInstance instance) {
         List<String> command = new ArrayList<>(before);
-        command.addAll(List.of(instance.program().toString(), "-Xmx256m", "-XX:+UseSerialGC"));
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", classPath()));
+        command.addAll(ChildJvm.command("-Xmx256m", "-cp", classPath()));
         command.add(ServerMain.class.getName());
         if (options.stream().noneMatch(option -> option.startsWith("--data="))) {
             command.add("--data=" + instance.directory().resolve("data"));

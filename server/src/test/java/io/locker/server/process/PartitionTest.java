@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.NodeAddress;
 import io.locker.testkit.Await;
+import io.locker.testkit.ChildJvm;
 import io.locker.testkit.server.TestServer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,11 +47,8 @@ final class PartitionTest {
                 .toList()));
         String uri = nodes.stream().map(NodeAddress::grpc).collect(Collectors.joining(",", "locker://", ""));
         List<String> command = new ArrayList<>(network.onSwitch());
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        command.addAll(ChildJvm.command(
                 "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 ContendingClientsProgram.class.getName(),

@@ -18,6 +18,7 @@ import io.locker.server.command.ServerMain;
 import io.locker.server.engine.ServerLimits;
 import io.locker.server.remote.ContendingClients;
 import io.locker.testkit.Await;
+import io.locker.testkit.ChildJvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,10 +60,7 @@ final class RestoreTest {
 
     private static Ended restore(Path file, NodeAddress self, List<NodeAddress> nodes, Path data)
             throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
-        command.addAll(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+        List<String> command = ChildJvm.command();
         if (Runtime.version().feature() >= FIRST_THAT_WARNS) {
             command.add("--sun-misc-unsafe-memory-access=allow"); // as the launcher does
         }

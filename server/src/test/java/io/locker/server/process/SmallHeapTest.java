@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("one-java")
 @OneAtATime
 @Timeout(300)
+@Tag("ci")
 final class SmallHeapTest {
     private static final int AT_ONCE = 500;
     private static final int OF_ONE_SESSION = 5_000;

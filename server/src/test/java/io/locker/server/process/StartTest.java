@@ -10,12 +10,14 @@ import io.locker.testkit.server.TestServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a node says when it starts. */
 @OneAtATime
 @Timeout(120)
+@Tag("ci")
 final class StartTest {
     @Test
     void aNodeSaysWhichDirectoryItUsesFromTheRootOn() throws Exception {

@@ -3,6 +3,7 @@ package io.locker.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.ChildJvm;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,14 +27,11 @@ final class RocksLibraryTest {
 
     @Test
     void aCrashLeavesNoTemporaryFile(@TempDir Path temporary) throws Exception {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        Process process = new ProcessBuilder(
-                        java,
-                        "-XX:TieredStopAtLevel=1",
+        Process process = new ProcessBuilder(ChildJvm.command(
                         "-Djava.io.tmpdir=" + temporary,
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Crash.class.getName())
+                        Crash.class.getName()))
                 .redirectOutput(Redirect.DISCARD)
                 .redirectError(Redirect.DISCARD)
                 .start();

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -133,16 +134,22 @@ final class RemoteReconnectTest {
     @DetectsKnownFault("E2")
     void whatIsSentAgainIsDoneOnce() throws InterruptedException {
         AtomicBoolean over = new AtomicBoolean();
+        AtomicInteger cycles = new AtomicInteger();
         Thread cutter = new Thread(() -> {
             while (!over.get()) {
-                Await.letPass(Duration.ofMillis(30));
-                proxy.cut();
+                // The second cut may hit the resumption. More in a row would starve the client on a slow machine.
+                for (int cuts = 0; cuts < 2; cuts++) {
+                    Await.letPass(Duration.ofMillis(30));
+                    proxy.cut();
+                }
+                int before = cycles.get();
+                Await.until("the client gets on", () -> over.get() || cycles.get() > before + 1);
             }
         });
         try (Locker locker = open(proxy.port(), Duration.ofSeconds(10))) {
             cutter.start();
             long last = 0;
-            for (int i = 0; i < 200; i++) {
+            for (; cycles.get() < 200; cycles.incrementAndGet()) {
                 Hold hold = acquire(locker);
                 assertThat(hold.token().value()).isGreaterThan(last);
                 last = hold.token().value();

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real nodes that talk with each other by TLS, and show each other certificates. */
 @Tag("one-java")
 @Timeout(120)
+@Tag("ci")
 class SecuredPeersTest {
     @TempDir
     private Path folder;

@@ -1,13 +1,13 @@
 package io.locker.testkit.process;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.ChildJvm;
 import io.locker.testkit.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,18 +72,15 @@ public final class LockTakerProcess implements AutoCloseable {
     }
 
     private static LockTakerProcess start(String address, String holder, Duration lease, boolean keepsLocks) {
-        ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        ProcessBuilder builder = new ProcessBuilder(ChildJvm.command(
                 "-Xmx96m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 LockTaker.class.getName(),
                 address,
                 Long.toString(lease.toMillis()),
                 holder,
-                Boolean.toString(keepsLocks));
+                Boolean.toString(keepsLocks)));
         builder.redirectErrorStream(true);
         try {
             return new LockTakerProcess(holder, builder.start());

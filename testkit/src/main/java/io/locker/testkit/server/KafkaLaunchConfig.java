@@ -1,5 +1,6 @@
 package io.locker.testkit.server;
 
+import io.locker.testkit.ChildJvm;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.File;
@@ -119,7 +120,8 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
 
     private static List<String> java(Path program, String main, String... arguments) {
         List<String> command = new ArrayList<>(List.of(program.toString(), "-Xms64m", "-Xmx256m"));
-        command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", "-cp", classPath()));
+        command.addAll(ChildJvm.QUICK_START);
+        command.addAll(List.of("-cp", classPath()));
         command.add(main);
         command.addAll(List.of(arguments));
         return command;

@@ -42,7 +42,7 @@ public final class Simulation {
 
         @Override
         public String module() {
-            return "testkit";
+            return "core-tests";
         }
 
         @Override

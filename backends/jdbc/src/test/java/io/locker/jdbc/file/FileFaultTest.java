@@ -11,6 +11,7 @@ import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
 import io.locker.spi.TimeSource;
+import io.locker.testkit.Await;
 import io.locker.testkit.WakeRecorder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -266,10 +267,16 @@ final class FileFaultTest {
         void aReplacedFileOfLocksIsLockedAnew() throws IOException {
             try (StoreBackend store = open(LONG);
                     FileStoreProcess other = FileStoreProcess.start(directory())) {
+                long opened = System.nanoTime();
                 store.sessions().open(new NewSession("alive", LONG, "holder"), new WakeRecorder());
                 Files.delete(directory().resolve("locker.sessions"));
 
-                assertThat(store.sessions().beat("alive")).isTrue();
+                boolean alive = store.sessions().beat("alive");
+                if (!alive) {
+                    // The first sweep, a second after the opening, buries a session whose lock it does not find.
+                    Await.withinLease(opened, Duration.ofSeconds(1), "the heartbeat");
+                }
+                assertThat(alive).isTrue();
                 assertThat(other.ask("bury alive")).isEqualTo("false");
             }
         }

@@ -186,6 +186,7 @@ final class FileMultiProcessTest {
     }
 
     @Nested
+    @Tag("ci")
     class Races {
         private static final int PROCESSES = 8;
 

@@ -1,6 +1,7 @@
 package io.locker.jdbc.file;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.ChildJvm;
 import io.locker.testkit.Signals;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -56,15 +57,13 @@ final class FileStoreProcess implements AutoCloseable {
     /** Starts a process without waiting for anything. */
     static FileStoreProcess begin(List<String> before, Path directory, Duration requestTimeout) {
         List<String> command = new ArrayList<>(before);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(ChildJvm.command());
         if (Runtime.version().feature() >= 22) {
             // Else the virtual machine warns that the driver loads a native library.
             command.add("--enable-native-access=ALL-UNNAMED");
         }
         command.addAll(List.of(
                 "-Xmx64m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 before.isEmpty() ? System.getProperty("java.class.path") : ReadableClassPath.path(),
                 FileStoreProgram.class.getName(),

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** What notifications of the server may cost: nothing but time. */
 @Tag("one-java")
+@Tag("ci")
 final class PostgresNotificationTest {
     private static final LockName NAME = new LockName("notification/42");
     private static final String QUEUE_IS_FULL = "54000";

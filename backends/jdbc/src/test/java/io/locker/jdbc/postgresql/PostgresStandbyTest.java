@@ -43,6 +43,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 /** What is believed of a standby, and of a primary whose standby has not confirmed. */
 @Tag("one-java")
+@Tag("ci")
 final class PostgresStandbyTest {
     private static final LockName NAME = new LockName("standby/42");
     private static final Duration SHORT = Duration.ofSeconds(2);

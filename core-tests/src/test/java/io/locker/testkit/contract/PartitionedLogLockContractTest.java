@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 /** All that is promised about locks, on a log in partitions. */
 @Tag("one-java")
 @RunsReducedContract
+@Tag("ci")
 final class PartitionedLogLockContractTest extends LockContract {
     @Override
     protected TimeSource clock() {

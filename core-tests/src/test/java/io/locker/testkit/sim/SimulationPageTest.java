@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("alone")
 final class SimulationPageTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final Pattern COMMAND = Pattern.compile("(?m)^(java|\\./mvnw .* -pl testkit) .*$");
+    private static final Pattern COMMAND = Pattern.compile("(?m)^(java|\\./mvnw .* -pl core-tests) .*$");
     private static final Pattern BUG_ROW = Pattern.compile("(?m)^\\| `([A-Z_]+)` \\|");
 
     private final String page = read(ROOT.resolve("docs/simulation.md"));
@@ -75,6 +75,7 @@ final class SimulationPageTest {
     }
 
     @Test
+    @Tag("ci")
     void theCommandForMoreSeedsWorks() throws Exception {
         assertThat(outputOf(MORE)).contains("first=50000 seeds=200 ").contains(" bad=0 ");
     }

@@ -1,0 +1,37 @@
+package io.locker.testkit;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Commands for the JVMs that tests start. Most of them live for seconds, so their start is most of their cost. */
+public final class ChildJvm {
+    /**
+     * Options for a cheap start: the quick compiler and late, the serial collector, and no verification of classes.
+     * They silence the JVM's warnings, because it warns of the last one.
+     */
+    public static final List<String> QUICK_START = List.of(
+            "-XX:TieredStopAtLevel=1",
+            "-XX:CompileThresholdScaling=4",
+            "-XX:+UseSerialGC",
+            "-XX:-UsePerfData",
+            "-XX:-PrintWarnings",
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:-BytecodeVerificationRemote");
+
+    private ChildJvm() {}
+
+    /**
+     * Returns a command that starts the Java of this process with {@link #QUICK_START}.
+     *
+     * @param words further options, the main class, and its arguments
+     * @return a new list, to which the caller may add
+     */
+    public static List<String> command(String... words) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(QUICK_START);
+        command.addAll(List.of(words));
+        return command;
+    }
+}
