@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * that the product is compiled with.
  */
 @Tag("one-java")
+@Tag("ci")
 class CompileGatesTest {
 
     /** A gate, the members of the class that must not pass it, and the words of its refusal. */

@@ -3,9 +3,11 @@ package io.locker.kafka;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
+import org.junit.jupiter.api.Tag;
 
 /** What is promised about locks, as far as this backend can break it. */
 @RunsReducedContract
+@Tag("ci")
 final class KafkaLockContractTest extends LockContract {
     @Override
     protected LockSubject newSubject() {

@@ -148,6 +148,7 @@ final class InspectionCommandsTest extends CommandTest {
     }
 
     @Nested
+    @Tag("ci")
     class Watching {
 
         @Test
@@ -176,6 +177,7 @@ final class InspectionCommandsTest extends CommandTest {
     }
 
     @Nested
+    @Tag("ci")
     class Helping {
 
         @Test

@@ -7,12 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A mistyped command line gets one line that helps, and that shows no password. */
 @Timeout(120)
+@Tag("ci")
 final class TypoTest {
     @ParameterizedTest
     @CsvSource({

@@ -118,6 +118,7 @@ class ClusterTest {
     @Nested
     class Sessions {
         @Test
+        @DetectsKnownFault("A13")
         void haveTheirWholeTimeAnewAfterAChangeOfTheLeader() {
             NodeTestClient line = line();
             long opened = System.nanoTime();

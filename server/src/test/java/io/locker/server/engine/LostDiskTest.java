@@ -152,6 +152,7 @@ final class LostDiskTest {
     }
 
     @Test
+    @Tag("ci")
     void aNodeThatLostItsDiskIsTakenInAgainByItselfAndCounts() throws IOException {
         startCluster();
         long token = grant("s", "a");
@@ -181,6 +182,7 @@ final class LostDiskTest {
     }
 
     @Test
+    @Tag("ci")
     void aNewClusterBeginsWhenTheLastOfItsNodesHasStarted() {
         start(0, 1);
         Await.until(
@@ -196,6 +198,7 @@ final class LostDiskTest {
     }
 
     @Test
+    @Tag("ci")
     void aCopyOfADirectoryIsNotTakenForIt() throws IOException {
         startCluster();
         grant("s", "a");
@@ -211,6 +214,7 @@ final class LostDiskTest {
     }
 
     @Test
+    @Tag("ci")
     void aDirectoryOfWhichAPartIsMissingIsRefused() throws IOException {
         startCluster();
         grant("s", "a");
@@ -227,6 +231,7 @@ final class LostDiskTest {
     }
 
     @Test
+    @Tag("ci")
     void aDirectoryOfAnEarlierVersionIsTakenAsItIs() throws IOException {
         startCluster();
         long token = grant("s", "a");

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Which users may use the files of a backend. */
 @Tag("one-java")
+@Tag("ci")
 final class FilePermissionsTest {
     private static final LockName NAME = new LockName("orders/42");
     private static final Duration LONG = Duration.ofSeconds(30);
