@@ -116,7 +116,7 @@
     <test.secondRuns>1</test.secondRuns>
     <!-- The phase of tests tagged "alone", in a module that has some: they run after the others, one class at a time. -->
     <test.alone>none</test.alone>
-    <!-- Tests run much code a few times, so it does not pay to compile it well or to verify its classes. Empty where
+    <!-- Tests run much code a few times, so it does not pay to optimize or to verify that code. Empty where
       they compute for minutes. -->
     <test.jvm.compiler>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${test.jvm.unverified}</test.jvm.compiler>
     <test.jvm.unverified>-XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.unverified>
@@ -932,7 +932,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerArgs combine.children="append">
-                <!-- processing: Error Prone's own path offers processors nobody asked for. path: a module of tests alone
+                <!-- processing: libraries on the class path offer processors nobody asked for. path: a module of tests alone
                      has no directory of classes, yet Maven puts it on the class path. -->
                 <arg>-Xlint:all,-processing,-path</arg>
                 <!-- What is written is checked everywhere; what is missing, only where others can see it. -->

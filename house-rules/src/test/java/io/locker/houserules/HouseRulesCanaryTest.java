@@ -91,12 +91,12 @@ class HouseRulesCanaryTest {
                         "every build tests the track record",
                         "ATest.java",
                         "@Tag(\"slow\") @Detects" + "KnownFault(\"A1\")\n",
-                        "only slow tests find A1"),
+                        "leaves out all tests of A1"),
                 arguments(
                         "every build tests the track record",
                         "ATest.java",
-                        "\n@Tag(\"ci\")\nclass ATest {\n\n@Detects" + "KnownFault(\"A1\")\n",
-                        "only slow tests find A1"),
+                        "    @Tag(\"ci\")\n    class Nested {\n\n@Detects" + "KnownFault(\"A1\")\n",
+                        "leaves out all tests of A1"),
                 arguments("Java is cut from examples", "a.md", "```java\nint a;\n```\n", "a.md:1: is code that no"),
                 arguments("Java is cut from examples", "a.md", "```js\nlet a;\n```\n", "a.md:1: is code that no"),
                 arguments(

@@ -17,6 +17,8 @@ final class TrackRecordRules {
 
     private static final Pattern LEFT_OUT = Pattern.compile("@Tag\\(\"(ci|slow)\"\\)");
     private static final Pattern CLASS_LEFT_OUT = Pattern.compile("\n" + LEFT_OUT);
+    private static final Pattern NESTED_LEFT_OUT = Pattern.compile(LEFT_OUT + "(\\s+@.*)*\\s+class ");
+    private static final String END_OF_NESTED = "\n    }";
     private static final Pattern ANNOTATION = Pattern.compile("@DetectsKnownFault\\(([^)]*)\\)");
     private static final Pattern ID = Pattern.compile("\"([A-Z]\\d+)\"");
     private static final Pattern ROW = Pattern.compile("\\| ([A-Z]\\d+) \\|.*\\| ([^|]*) \\|");
@@ -56,17 +58,21 @@ final class TrackRecordRules {
         for (Path file : repository.javaFiles()) {
             String source = String.join("\n", Repository.lines(file));
             boolean slowClass = CLASS_LEFT_OUT.matcher(source).find();
+            boolean slowNested = false;
             for (String paragraph : source.split("\n\n", -1)) {
-                if (slowClass || LEFT_OUT.matcher(paragraph).find()) {
+                slowNested |= NESTED_LEFT_OUT.matcher(paragraph).find();
+                if (slowClass || slowNested || LEFT_OUT.matcher(paragraph).find()) {
                     faultsIn(paragraph).forEach(id -> onlySlow.put(id, file));
                 } else {
                     quick.addAll(faultsIn(paragraph));
                 }
+                slowNested &= !paragraph.contains(END_OF_NESTED);
             }
         }
         onlySlow.keySet().removeAll(quick);
         return onlySlow.entrySet().stream()
-                .map(fault -> repository.breach(fault.getValue(), 1, "only slow tests find " + fault.getKey()))
+                .map(fault -> repository.breach(
+                        fault.getValue(), 1, "the plain build leaves out all tests of " + fault.getKey()))
                 .toList();
     }
 

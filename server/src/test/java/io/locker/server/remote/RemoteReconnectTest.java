@@ -15,6 +15,7 @@ import io.locker.testkit.server.FaultProxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -132,10 +133,10 @@ final class RemoteReconnectTest {
 
     @Test
     @DetectsKnownFault("E2")
-    void whatIsSentAgainIsDoneOnce() throws InterruptedException {
+    void whatIsSentAgainIsDoneOnce() throws Exception {
         AtomicBoolean over = new AtomicBoolean();
         AtomicInteger cycles = new AtomicInteger();
-        Thread cutter = new Thread(() -> {
+        Runnable cut = () -> {
             while (!over.get()) {
                 // The second cut may hit the resumption. More in a row would starve the client on a slow machine.
                 for (int cuts = 0; cuts < 2; cuts++) {
@@ -145,9 +146,9 @@ final class RemoteReconnectTest {
                 int before = cycles.get();
                 Await.until("the client gets on", () -> over.get() || cycles.get() > before + 1);
             }
-        });
+        };
         try (Locker locker = open(proxy.port(), Duration.ofSeconds(10))) {
-            cutter.start();
+            Future<?> cutter = CompletableFuture.runAsync(cut, task -> new Thread(task, "cutter").start());
             long last = 0;
             for (; cycles.get() < 200; cycles.incrementAndGet()) {
                 Hold hold = acquire(locker);
@@ -156,7 +157,7 @@ final class RemoteReconnectTest {
                 hold.close();
             }
             over.set(true);
-            cutter.join();
+            Await.get(cutter);
             Await.until("nobody holds it", () -> cluster.table().locks() == 0);
         } finally {
             over.set(true);
