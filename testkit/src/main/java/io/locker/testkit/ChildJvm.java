@@ -7,8 +7,8 @@ import java.util.List;
 /** Commands for the JVMs that tests start. Most of them live for seconds, so their start is most of their cost. */
 public final class ChildJvm {
     /**
-     * Options for a cheap start: the quick compiler and late, the serial collector, and no verification of classes.
-     * They silence the JVM's warnings, because it warns of the last one.
+     * Options for a cheap start: the JVM uses only its quick compiler and the serial collector, and verifies no
+     * classes. They also silence the JVM's warnings, because it warns when verification is off.
      */
     public static final List<String> QUICK_START = List.of(
             "-XX:TieredStopAtLevel=1",
