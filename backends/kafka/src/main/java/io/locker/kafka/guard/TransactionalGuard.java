@@ -9,12 +9,14 @@ import io.locker.guards.ClaimThenVerify;
 import io.locker.guards.StaleTokenException;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -173,21 +175,49 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
         });
     }
 
-    private static <K, V> void transact(Producer<K, V> producer, Sending<K, V> sending) throws Exception {
-        boolean committing = false;
+    private void transact(Producer<K, V> producer, Sending<K, V> sending) throws Exception {
+        boolean abortable = true;
         try {
             producer.beginTransaction();
             sending.send(producer);
-            committing = true;
+            boolean flushed = flush(producer);
+            abortable = false;
+            if (!flushed) {
+                writer.close();
+                throw new TimeoutException("Kafka did not take the records in time, so nothing was committed."
+                        + " Check that the brokers can be reached, and write again. timeout=" + timeout);
+            }
             producer.commitTransaction();
         } catch (Exception e) {
             if (shutsOut(e)) {
                 throw new ClaimLostException(e);
             }
-            if (!committing) {
+            if (abortable) {
                 abort(producer, e);
             }
             throw e;
+        }
+    }
+
+    /**
+     * Waits until Kafka has answered every record. The commit cannot be trusted to: the producer's network thread looks
+     * for unsent records and then for a commit, without a lock around both. With the transactions of Kafka 4, a commit
+     * that comes in between overtakes the last records, and half of the transaction is committed.
+     *
+     * <p>A flush has no time limit while the producer looks for its coordinator. Closing the producer ends it.
+     *
+     * @return false if the transaction timeout passed first; the producer is then of no use
+     */
+    private boolean flush(Producer<K, V> producer) {
+        CompletableFuture<Void> tooLate = new CompletableFuture<>();
+        // Closing waits for the network thread, which the thread of the timers must not.
+        CompletableFuture<Void> unused = tooLate.thenRunAsync(() -> producer.close(Duration.ZERO));
+        TimeSource.Timer timer = time.at(time.nanos() + timeout.toNanos(), () -> tooLate.complete(null));
+        try {
+            producer.flush();
+            return tooLate.cancel(false);
+        } finally {
+            timer.cancel();
         }
     }
 
