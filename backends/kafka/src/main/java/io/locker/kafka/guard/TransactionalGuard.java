@@ -9,14 +9,13 @@ import io.locker.guards.ClaimThenVerify;
 import io.locker.guards.StaleTokenException;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
 import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.ProducerFencedException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,7 +146,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
      * @throws ClaimLostException if it was shut out again and again; nothing was committed
      * @throws TransactionTimeoutException if it took too long; nothing was committed, and it was not tried again
      * @throws KafkaException if Kafka failed otherwise; when it failed at the commit, the records may have been
-     *     committed, and a new guard is needed
+     *     committed
      * @throws Exception whatever else the sending threw; nothing was committed
      */
     public void write(Sending<K, V> sending) throws Exception {
@@ -164,7 +163,9 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
             } catch (Exception e) {
                 Duration took = Duration.ofNanos(time.nanos() - begin);
                 // Kafka 4 answers the commit of a transaction that it has aborted with an invalid state.
-                boolean aborted = shutsOut(e) || isCausedBy(e, InvalidTxnStateException.class);
+                boolean aborted = shutsOut(e)
+                        || isCausedBy(e, InvalidTxnStateException.class)
+                        || e instanceof FlushTimeoutException;
                 if (!aborted || took.compareTo(timeout) < 0) {
                     throw e;
                 }
@@ -175,49 +176,57 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
         });
     }
 
+    /**
+     * Kafka's producer looks for unsent records and then for the end of a transaction, without a lock around both. So a
+     * commit or an abort can overtake the last records, which then join the next transaction. Therefore this flushes
+     * before it commits, and never uses a producer again after a failure.
+     */
     private void transact(Producer<K, V> producer, Sending<K, V> sending) throws Exception {
-        boolean abortable = true;
+        boolean committing = false;
         try {
             producer.beginTransaction();
             sending.send(producer);
-            boolean flushed = flush(producer);
-            abortable = false;
-            if (!flushed) {
-                writer.close();
-                throw new TimeoutException("Kafka did not take the records in time, so nothing was committed."
-                        + " Check that the brokers can be reached, and write again. timeout=" + timeout);
-            }
+            flush(producer);
+            committing = true;
             producer.commitTransaction();
         } catch (Exception e) {
             if (shutsOut(e)) {
                 throw new ClaimLostException(e);
             }
-            if (abortable) {
+            if (!committing) {
                 abort(producer, e);
             }
+            writer.close();
             throw e;
         }
     }
 
-    /**
-     * Waits until Kafka has answered every record. The commit cannot be trusted to: the producer's network thread looks
-     * for unsent records and then for a commit, without a lock around both. With the transactions of Kafka 4, a commit
-     * that comes in between overtakes the last records, and half of the transaction is committed.
-     *
-     * <p>A flush has no time limit while the producer looks for its coordinator. Closing the producer ends it.
-     *
-     * @return false if the transaction timeout passed first; the producer is then of no use
-     */
-    private boolean flush(Producer<K, V> producer) {
-        CompletableFuture<Void> tooLate = new CompletableFuture<>();
-        // Closing waits for the network thread, which the thread of the timers must not.
-        CompletableFuture<Void> unused = tooLate.thenRunAsync(() -> producer.close(Duration.ZERO));
-        TimeSource.Timer timer = time.at(time.nanos() + timeout.toNanos(), () -> tooLate.complete(null));
+    /** Kafka's flush has no time limit while the producer looks for its coordinator. Closing the producer ends it. */
+    private void flush(Producer<K, V> producer) {
+        AtomicBoolean ended = new AtomicBoolean();
+        TimeSource.Timer timer = time.at(time.nanos() + timeout.toNanos(), () -> {
+            if (ended.compareAndSet(false, true)) {
+                // Closing waits for the network thread, which the thread of the timers must not.
+                Thread closer = new Thread(() -> producer.close(Duration.ZERO), "locker-kafka-guard-close");
+                closer.setDaemon(true);
+                closer.start();
+            }
+        });
         try {
             producer.flush();
-            return tooLate.cancel(false);
         } finally {
             timer.cancel();
+        }
+        if (!ended.compareAndSet(false, true)) {
+            throw new FlushTimeoutException();
+        }
+    }
+
+    private static final class FlushTimeoutException extends KafkaException {
+        private static final long serialVersionUID = 1L;
+
+        FlushTimeoutException() {
+            super("Kafka did not acknowledge the records within the transaction timeout.");
         }
     }
 
@@ -239,7 +248,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     private static void abort(Producer<?, ?> producer, Exception why) {
         try {
             producer.abortTransaction();
-        } catch (KafkaException e) {
+        } catch (RuntimeException e) {
             why.addSuppressed(e);
         }
     }

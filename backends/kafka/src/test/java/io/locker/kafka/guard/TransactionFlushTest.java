@@ -15,12 +15,11 @@ import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A transaction is committed only when Kafka has all of its records. */
+/** A transaction commits all of its records, and none of another. */
 final class TransactionFlushTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
@@ -77,11 +76,25 @@ final class TransactionFlushTest {
     }
 
     @Test
+    void aProducerThatAbortedIsNotUsedAgain() throws Exception {
+        List<Producer<String, String>> used = new ArrayList<>();
+        assertThatThrownBy(() -> guard.write(producer -> {
+                    used.add(producer);
+                    send(producer);
+                    throw new IllegalStateException("no");
+                }))
+                .hasMessage("no");
+
+        guard.write(used::add);
+
+        assertThat(used).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
     void aFlushThatHangsEndsAndTheNextWriteSucceeds() throws Exception {
         brokersAreDown = true;
         assertThatThrownBy(() -> guard.write(TransactionFlushTest::send))
-                .isInstanceOf(TimeoutException.class)
-                .hasMessageContaining("nothing was committed");
+                .isInstanceOf(TransactionTimeoutException.class);
         assertThat(commits).isEmpty();
 
         brokersAreDown = false;
