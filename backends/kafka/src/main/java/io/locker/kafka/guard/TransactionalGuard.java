@@ -9,7 +9,6 @@ import io.locker.guards.ClaimThenVerify;
 import io.locker.guards.StaleTokenException;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
@@ -44,6 +43,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     private static final Duration KAFKAS_TIMEOUT = Duration.ofMinutes(1);
 
     private final ClaimThenVerify<InitializedProducer<K, V>> writer;
+    private final Hold hold;
     private final Duration timeout;
     private final TimeSource time;
 
@@ -86,6 +86,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("A transaction timeout is more than zero. timeout=" + timeout);
         }
+        this.hold = hold;
         this.timeout = timeout;
         this.time = time;
         writer = new ClaimThenVerify<>(lock, hold, token -> initialized(producers.make()));
@@ -142,11 +143,12 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
      * @param sending what to send
      * @throws StaleTokenException if the lock has passed to a later holder; nothing was committed
      * @throws LockLostException if the hold was lost; nothing was committed
+     * @throws IllegalStateException if the hold was released; nothing was committed
      * @throws BackendUnavailableException if the lock could not be read; nothing was committed, and a retry is safe
      * @throws ClaimLostException if it was shut out again and again; nothing was committed
      * @throws TransactionTimeoutException if it took too long; nothing was committed, and it was not tried again
-     * @throws KafkaException if Kafka failed otherwise; when it failed at the commit, the records may have been
-     *     committed
+     * @throws KafkaException if Kafka failed otherwise. If it failed or shut the producer out at the commit, the
+     *     records may have been committed
      * @throws Exception whatever else the sending threw; nothing was committed
      */
     public void write(Sending<K, V> sending) throws Exception {
@@ -159,75 +161,67 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
             }
             long begin = time.nanos();
             try {
-                transact(claimed.producer, sending);
+                send(claimed.producer, sending);
             } catch (Exception e) {
                 Duration took = Duration.ofNanos(time.nanos() - begin);
-                // Kafka 4 answers the commit of a transaction that it has aborted with an invalid state.
-                boolean aborted = shutsOut(e)
-                        || isCausedBy(e, InvalidTxnStateException.class)
-                        || e instanceof FlushTimeoutException;
-                if (!aborted || took.compareTo(timeout) < 0) {
+                if (!timedOut(e, took)) {
                     throw e;
                 }
                 timedOut.set(new TransactionTimeoutException(took, timeout, e));
                 throw new ClaimLostException(e);
             }
+            commit(claimed.producer, Duration.ofNanos(time.nanos() - begin));
             return claimed;
         });
     }
 
-    /**
-     * Kafka's producer looks for unsent records and then for the end of a transaction, without a lock around both. So a
-     * commit or an abort can overtake the last records, which then join the next transaction. Therefore this flushes
-     * before it commits, and never uses a producer again after a failure.
-     */
-    private void transact(Producer<K, V> producer, Sending<K, V> sending) throws Exception {
-        boolean committing = false;
+    /** Does all that comes before the commit. If this fails, nothing is committed, and sending again is safe. */
+    private void send(Producer<K, V> producer, Sending<K, V> sending) throws Exception {
         try {
             producer.beginTransaction();
-            sending.send(producer);
-            flush(producer);
-            committing = true;
-            producer.commitTransaction();
+            SentRecords<K, V> records = new SentRecords<>(producer);
+            sending.send(records.producer());
+            records.awaitAcknowledged(time, timeout);
+            hold.check();
         } catch (Exception e) {
             if (shutsOut(e)) {
                 throw new ClaimLostException(e);
             }
-            if (!committing) {
-                abort(producer, e);
-            }
+            abort(producer, e);
+            // The abort can overtake the last record, which would join this producer's next transaction.
             writer.close();
             throw e;
         }
     }
 
-    /** Kafka's flush has no time limit while the producer looks for its coordinator. Closing the producer ends it. */
-    private void flush(Producer<K, V> producer) {
-        AtomicBoolean ended = new AtomicBoolean();
-        TimeSource.Timer timer = time.at(time.nanos() + timeout.toNanos(), () -> {
-            if (ended.compareAndSet(false, true)) {
-                // Closing waits for the network thread, which the thread of the timers must not.
-                Thread closer = new Thread(() -> producer.close(Duration.ZERO), "locker-kafka-guard-close");
-                closer.setDaemon(true);
-                closer.start();
-            }
-        });
+    /**
+     * A producer repeats a commit whose answer was lost. If another producer was initialized meanwhile, Kafka refuses
+     * the repetition although it has committed. So a refusal proves nothing here, and the records are not sent again.
+     */
+    private void commit(Producer<K, V> producer, Duration took) {
         try {
-            producer.flush();
-        } finally {
-            timer.cancel();
-        }
-        if (!ended.compareAndSet(false, true)) {
-            throw new FlushTimeoutException();
+            producer.commitTransaction();
+        } catch (RuntimeException e) {
+            writer.close();
+            if (timedOut(e, took) && hold.isValid()) {
+                throw new TransactionTimeoutException(took, timeout, e);
+            }
+            if (shutsOut(e)) {
+                throw new KafkaException(
+                        "The producer was shut out at the commit, and the records may have been committed. Read the"
+                                + " topic before you send them again. lock=" + hold.name(),
+                        e);
+            }
+            throw e;
         }
     }
 
-    private static final class FlushTimeoutException extends KafkaException {
-        private static final long serialVersionUID = 1L;
-
-        FlushTimeoutException() {
-            super("Kafka did not acknowledge the records within the transaction timeout.");
-        }
+    /** Kafka 4 may answer a transaction that it has aborted with an invalid state. */
+    private boolean timedOut(Exception failure, Duration took) {
+        return took.compareTo(timeout) >= 0
+                && (shutsOut(failure)
+                        || isCausedBy(failure, InvalidTxnStateException.class)
+                        || failure instanceof SentRecords.NotAcknowledgedException);
     }
 
     /** A producer that was shut out may say so only as the reason why it is of no use any more. */

@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,13 +27,14 @@ final class TransactionFlushTest {
     private final Locker locker =
             Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)));
     private final VirtualTime time = new VirtualTime();
+    private final List<HastyProducer> made = new ArrayList<>();
     private final List<String> commits = new ArrayList<>();
     private final TransactionalGuard<String, String> guard;
     private boolean brokersAreDown;
 
     TransactionFlushTest() throws InterruptedException {
         DistributedLock lock = locker.lock("orders");
-        guard = new TransactionalGuard<>(lock, lock.acquire(), HastyProducer::new, TIMEOUT, time);
+        guard = new TransactionalGuard<>(lock, lock.acquire(), this::producer, TIMEOUT, time);
     }
 
     /** Commits whatever has been sent so far, and flushes until it is closed if the brokers are down. */
@@ -58,6 +60,12 @@ final class TransactionFlushTest {
         }
     }
 
+    private HastyProducer producer() {
+        HastyProducer producer = new HastyProducer();
+        made.add(producer);
+        return producer;
+    }
+
     @AfterEach
     void close() {
         guard.close();
@@ -76,18 +84,31 @@ final class TransactionFlushTest {
     }
 
     @Test
-    void aProducerThatAbortedIsNotUsedAgain() throws Exception {
-        List<Producer<String, String>> used = new ArrayList<>();
+    void aRefusedRecordIsToldToItsCallbackAndNotCommitted() {
+        RuntimeException refusal = new RecordTooLargeException("too large");
+        List<Exception> told = new ArrayList<>();
+
         assertThatThrownBy(() -> guard.write(producer -> {
-                    used.add(producer);
+                    Future<?> unused = producer.send(new ProducerRecord<>("orders", "x"), (sent, e) -> told.add(e));
+                    made.get(0).errorNext(refusal);
+                }))
+                .isSameAs(refusal);
+
+        assertThat(told).containsExactly(refusal);
+        assertThat(commits).isEmpty();
+    }
+
+    @Test
+    void aProducerThatAbortedIsNotUsedAgain() throws Exception {
+        assertThatThrownBy(() -> guard.write(producer -> {
                     send(producer);
                     throw new IllegalStateException("no");
                 }))
                 .hasMessage("no");
 
-        guard.write(used::add);
+        guard.write(TransactionFlushTest::send);
 
-        assertThat(used).hasSize(2).doesNotHaveDuplicates();
+        assertThat(made).hasSize(2);
     }
 
     @Test

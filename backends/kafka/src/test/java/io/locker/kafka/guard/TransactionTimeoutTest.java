@@ -13,6 +13,8 @@ import io.locker.testkit.Await;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.TestServers;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -23,6 +25,7 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.MockProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -45,34 +48,54 @@ final class TransactionTimeoutTest {
         locker.close();
     }
 
-    private void writeAndBeFenced(Duration after, Runnable meanwhile) throws Exception {
+    /** Shuts the producer out after that time. It notices that as it sends more, or else at the commit. */
+    private void writeAndBeFenced(Duration after, boolean sendsMore, Runnable meanwhile) throws Exception {
+        Deque<MockProducer<String, String>> made = new ArrayDeque<>();
+        TransactionalGuard.Producers<String, String> producers = () -> {
+            made.add(new MockProducer<>());
+            return made.getLast();
+        };
         try (TransactionalGuard<String, String> guard =
-                new TransactionalGuard<>(lock, lock.acquire(), MockProducer::new, TIMEOUT, time)) {
+                new TransactionalGuard<>(lock, lock.acquire(), producers, TIMEOUT, time)) {
             guard.write(producer -> {
                 tries.incrementAndGet();
                 time.advance(after);
                 meanwhile.run();
-                ((MockProducer<String, String>) producer).fenceProducer();
+                made.getLast().fenceProducer();
+                if (sendsMore) {
+                    producer.send(new ProducerRecord<>("orders", "more")).get();
+                }
             });
         }
     }
 
-    @Test
-    void oneThatTookTooLongIsToldSoAndNotRepeated() {
-        assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT, () -> {})).isInstanceOf(TransactionTimeoutException.class);
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneThatTookTooLongIsToldSoAndNotRepeated(boolean sendsMore) {
+        assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT, sendsMore, () -> {}))
+                .isInstanceOf(TransactionTimeoutException.class);
         assertThat(tries).hasValue(1);
     }
 
     @Test
     void oneThatWasShutOutInTimeIsRepeated() {
-        assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT.minusMillis(1), () -> {}))
+        assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT.minusMillis(1), true, () -> {}))
                 .isInstanceOf(ClaimLostException.class);
         assertThat(tries).hasValue(5);
     }
 
     @Test
-    void aLostLockIsToldRatherThanTheTime() {
-        assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT, () -> lock.breakHolds("test")))
+    void oneThatWasShutOutAtItsCommitIsNotRepeated() {
+        assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT.minusMillis(1), false, () -> {}))
+                .isExactlyInstanceOf(KafkaException.class)
+                .hasMessageContaining("may have been committed");
+        assertThat(tries).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostLockIsToldRatherThanTheTime(boolean sendsMore) {
+        assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT, sendsMore, () -> lock.breakHolds("test")))
                 .isInstanceOf(LockLostException.class);
     }
 

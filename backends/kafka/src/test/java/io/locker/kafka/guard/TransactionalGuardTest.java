@@ -132,6 +132,20 @@ final class TransactionalGuardTest {
     }
 
     @Test
+    void aHolderThatWasShutOutBetweenWritesSendsAgain() throws Exception {
+        try (Hold hold = lock.acquire();
+                TransactionalGuard<String, String> guard = guard(lock, hold)) {
+            guard.write(sends("1"));
+            try (Producer<String, String> late = producer()) {
+                late.initTransactions();
+            }
+
+            guard.write(sends("2"));
+        }
+        assertThat(committed(2)).containsExactly("1", "2");
+    }
+
+    @Test
     void aLateHolderInTheMidstOfATransactionCannotCompleteIt() throws Exception {
         Hold late = lock.acquire();
         try (TransactionalGuard<String, String> guardOfLate = guard(lock, late)) {
@@ -146,7 +160,9 @@ final class TransactionalGuardTest {
                             guard.write(sends("2"));
                         }
                     }))
-                    .isInstanceOfAny(StaleTokenException.class, LockLostException.class);
+                    .satisfiesAnyOf(
+                            noticed -> assertThat(noticed).isInstanceOf(LockLostException.class),
+                            refused -> assertThat(refused).hasMessageContaining("shut out at the commit"));
         }
         assertThat(committed(2)).containsExactly("1", "2");
     }
