@@ -3,6 +3,7 @@ package io.locker.kafka;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
+import io.locker.api.LockLostException;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
@@ -101,7 +102,8 @@ public final class KafkaWrites implements AutoCloseable {
 
     /**
      * Appends a write. It counts if the hold is still good when the log takes it; readers are told, and nobody else.
-     * Whether the hold seems valid here does not matter.
+     * Whether the hold seems lost here does not matter. Do not release the hold while this runs: the log does not see a
+     * hand-over inside a process, so the write could count after one of the next holder.
      *
      * @param hold the hold, not a shared one
      * @param text what to write
@@ -116,10 +118,22 @@ public final class KafkaWrites implements AutoCloseable {
                     "A guard is for writers, and a shared hold or a permit has others beside it. name=" + hold.name());
         }
         String lock = hold.name().value();
-        byte[] value = (hold.token() + "\n" + text).getBytes(StandardCharsets.UTF_8);
+        // Readers cannot tell that a kept lock was released. They pass over a write without a token.
+        byte[] value = (isReleased(hold) ? "" : hold.token() + "\n" + text).getBytes(StandardCharsets.UTF_8);
         return backend.logs()
                 .get(PartitionedLog.partitionOf(hold.name(), partitions()))
                 .write(lock.getBytes(StandardCharsets.UTF_8), value);
+    }
+
+    private static boolean isReleased(Hold hold) {
+        try {
+            hold.check();
+            return false;
+        } catch (LockLostException lost) {
+            return false;
+        } catch (IllegalStateException released) {
+            return true;
+        }
     }
 
     /**

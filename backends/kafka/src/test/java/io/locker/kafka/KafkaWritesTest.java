@@ -100,6 +100,23 @@ final class KafkaWritesTest {
     }
 
     @Test
+    void theWriteOfAReleasedHoldOfAKeptLockDoesNot() throws Exception {
+        Hold released;
+        Hold next = one.lock("a").acquire();
+        // Until the client keeps the lock, so that the log sees one grant for both holds.
+        do {
+            released = next;
+            released.close();
+            next = one.lock("a").acquire();
+        } while (next.token().revision() != released.token().revision());
+
+        writes.write(next, "of the next");
+        writes.write(released, "late");
+
+        assertThat(read(0)).containsExactly("of the next");
+    }
+
+    @Test
     void aHoldOfOneLockIsNoneOfAnother() throws Exception {
         try (Hold a = one.lock("a").acquire();
                 Hold b = one.lock("b").acquire()) {
