@@ -9,7 +9,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -76,19 +78,21 @@ final class KafkaAppender implements AutoCloseable {
         KafkaProducer<byte[], byte[]> used = producer();
         long start = clients.nanos();
         List<Future<RecordMetadata>> sent = new ArrayList<>(records.size());
-        boolean queued = true;
+        // Only of a record that it did not queue does the producer tell on the caller's thread.
+        Thread caller = Thread.currentThread();
+        AtomicBoolean refused = new AtomicBoolean();
+        Callback noteRefusal =
+                (metadata, failure) -> refused.set(failure != null && caller.equals(Thread.currentThread()));
         try {
             for (ProducerRecord<byte[], byte[]> record : records) {
-                Future<RecordMetadata> future = used.send(record);
-                queued = !future.isDone();
-                sent.add(future);
+                sent.add(used.send(record, noteRefusal));
             }
         } catch (KafkaException | IllegalStateException e) {
             throw failed(used, e, !sent.isEmpty());
         }
         List<Long> offsets = new ArrayList<>(records.size());
         for (Future<RecordMetadata> future : sent) {
-            offsets.add(await(used, future, start, queued || records.size() > 1));
+            offsets.add(await(used, future, start, !refused.get() || records.size() > 1));
         }
         return offsets;
     }
