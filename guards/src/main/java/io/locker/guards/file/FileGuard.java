@@ -5,7 +5,6 @@ import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -102,9 +101,10 @@ public final class FileGuard {
         DurableFiles.make(unfinished);
         Path fresh = unfinished.resolve(UUID.randomUUID().toString());
         try {
+            // The content may close its stream, so the flush to disk has a channel of its own.
             try (FileChannel channel =
-                    FileChannel.open(fresh, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-                OutputStream out = Channels.newOutputStream(channel);
+                            FileChannel.open(fresh, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+                    OutputStream out = Files.newOutputStream(fresh, StandardOpenOption.WRITE)) {
                 content.writeTo(out);
                 channel.force(true);
             }
@@ -203,7 +203,7 @@ public final class FileGuard {
         /**
          * Writes it.
          *
-         * @param out where to; not buffered, need not be closed
+         * @param out where to; not buffered, may be closed or left open
          * @throws IOException if it cannot be written; then the file stays as it was
          */
         void writeTo(OutputStream out) throws IOException;

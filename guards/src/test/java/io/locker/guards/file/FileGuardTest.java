@@ -12,6 +12,8 @@ import io.locker.guards.StaleTokenException;
 import io.locker.testkit.DetectsKnownFault;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.FileSystemException;
@@ -75,6 +77,17 @@ class FileGuardTest {
 
     @Nested
     class Writing {
+
+        @Test
+        void theContentMayCloseItsStream() throws IOException {
+            guard().write(new Offer("report", FIVE), out -> {
+                try (Writer text = new OutputStreamWriter(out, UTF_8)) {
+                    text.write("whole");
+                }
+            });
+
+            assertThat(content("report")).isEqualTo("whole");
+        }
 
         @Test
         void anEqualAndAGreaterTokenAreAccepted() throws IOException {
