@@ -62,7 +62,8 @@ final class RedisCostTest {
 
     @Test
     void aHeartbeatIsOneRequestForHoweverManyHolds() throws Exception {
-        LockerOptions options = LockerOptions.defaults().withLease(Duration.ofSeconds(3));
+        // Outlasts a machine that stands still for three seconds.
+        LockerOptions options = LockerOptions.defaults().withLease(Duration.ofSeconds(6));
         try (Locker locker = Locker.open(server.url(), options);
                 RedisMonitor monitor = RedisMonitor.of(server.port())) {
             List<Hold> holds = new ArrayList<>();
