@@ -48,7 +48,9 @@ import org.jspecify.annotations.Nullable;
  * also one so great that all holders are refused: put authentication before this filter.
  *
  * <p>A request counts as handled when the chain returns, or when asynchronous handling is complete; the filter supports
- * it. May be used by any number of threads.
+ * it. The container also completes a request at its timeout or after an error, and does not stop the handler's thread.
+ * That thread can then write after a later holder, unless the write itself checks the token. May be used by any number
+ * of threads.
  */
 public final class ServletGuard implements Filter {
     private final RequestGuard gatekeeper;

@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
  * set local locker.token = '1838548192777216000';
  * }</pre>
  *
+ * <p>The trigger uses the token that was shown last. A transaction under several locks must show the right one again
+ * before it changes the rows of each. Otherwise a resource gets the token of another lock, and refuses its own holder.
+ *
  * <p>The trigger compares and raises the same rows as {@link JdbcGuard}. It does not replace the check at the beginning
  * of a transaction: it comes only with the first change, so what was read before may be out of date. Only the owner of
  * the table and a superuser can go past it, by disabling it; whoever shows a number that is not the token of its hold

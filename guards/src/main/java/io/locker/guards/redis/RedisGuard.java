@@ -44,6 +44,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable; as good for threads as the client is. What the client throws is passed on: if no answer arrived, the
  * command may have run, and the guard does not mind a repetition under the same hold. A command that fails half-way
  * keeps what it has done until then, as every script in Redis.
+ *
+ * <p>The client must not send a script again by itself, as Lettuce does after a lost connection unless
+ * {@code autoReconnect} is off. The command could then run twice, or be reported as refused although it ran.
  */
 public final class RedisGuard {
     /** How keys of the guard begin unless another prefix is given. */

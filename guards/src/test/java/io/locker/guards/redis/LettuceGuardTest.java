@@ -3,6 +3,7 @@ package io.locker.guards.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.StatefulRedisConnection;
@@ -32,6 +33,8 @@ class LettuceGuardTest extends RedisGuardContract {
         server = TestServers.own(RedisLaunchConfig.PLAIN.with(
                 "--cluster-enabled", "yes", "--cluster-port", "" + TestServers.freePort()));
         client = RedisClient.create(server.url());
+        // Otherwise Lettuce sends a script again whose answer was lost.
+        client.setOptions(ClientOptions.builder().autoReconnect(false).build());
         connection = client.connect();
         connection.sync().clusterAddSlots(IntStream.range(0, ClusterSlots.COUNT).toArray());
         Await.until("the cluster serves", () -> connection.sync().clusterInfo().contains("cluster_state:ok"));
