@@ -11,6 +11,7 @@ import io.locker.kafka.KafkaWrites.Reader;
 import io.locker.kafka.KafkaWrites.Reading;
 import io.locker.kafka.KafkaWrites.Write;
 import io.locker.testkit.Await;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -101,19 +102,25 @@ final class KafkaWritesTest {
 
     @Test
     void theWriteOfAReleasedHoldOfAKeptLockDoesNot() throws Exception {
-        Hold released;
-        Hold next = one.lock("a").acquire();
-        // Until the client keeps the lock, so that the log sees one grant for both holds.
-        do {
-            released = next;
-            released.close();
-            next = one.lock("a").acquire();
-        } while (next.token().revision() != released.token().revision());
+        try (Hold granted = one.lock("a").acquire()) {
+            writes.write(granted, "held");
+            writes.write(releasedButKept(granted), "released");
+        }
 
-        writes.write(next, "of the next");
-        writes.write(released, "late");
+        assertThat(read(0)).containsExactly("held");
+    }
 
-        assertThat(read(0)).containsExactly("of the next");
+    /**
+     * Released for its program, while the log still shows its grant. Whether a client keeps a lock depends on speed.
+     */
+    private static Hold releasedButKept(Hold granted) {
+        return (Hold) Proxy.newProxyInstance(
+                Hold.class.getClassLoader(), new Class<?>[] {Hold.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("check")) {
+                        throw new IllegalStateException("The hold was released.");
+                    }
+                    return method.invoke(granted, arguments);
+                });
     }
 
     @Test

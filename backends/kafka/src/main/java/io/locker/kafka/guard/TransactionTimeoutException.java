@@ -4,13 +4,18 @@ import io.locker.api.DurationText;
 import java.time.Duration;
 import org.apache.kafka.common.KafkaException;
 
-/** Kafka aborted a transaction that took too long. Nothing was committed, and the guard can write again. */
+/**
+ * Kafka refused a transaction that took too long. Nothing was committed, and the guard can write again.
+ *
+ * <p>One rare case looks the same although the records are committed: Kafka accepts the overdue commit, its answer is
+ * lost, and a late holder initializes its producer before the commit is repeated.
+ */
 public final class TransactionTimeoutException extends KafkaException {
     private static final long serialVersionUID = 1L;
 
     TransactionTimeoutException(Duration took, Duration timeout, Throwable cause) {
         super(
-                "The transaction took longer than transaction.timeout.ms and was aborted; send less at a time, or raise"
+                "The transaction took longer than transaction.timeout.ms and was refused; send less at a time, or raise"
                         + " the setting. took=" + DurationText.of(took) + " timeout=" + DurationText.of(timeout),
                 cause);
     }

@@ -146,7 +146,8 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
      * @throws IllegalStateException if the hold was released; nothing was committed
      * @throws BackendUnavailableException if the lock could not be read; nothing was committed, and a retry is safe
      * @throws ClaimLostException if it was shut out again and again; nothing was committed
-     * @throws TransactionTimeoutException if it took too long; nothing was committed, and it was not tried again
+     * @throws TransactionTimeoutException if it took too long, and was not tried again; nothing was committed, with the
+     *     one exception named there
      * @throws KafkaException if Kafka failed otherwise. If it failed or shut the producer out at the commit, the
      *     records may have been committed
      * @throws Exception whatever else the sending threw; nothing was committed
@@ -183,7 +184,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
             sending.send(records.producer());
             records.awaitAcknowledged(time, timeout);
             hold.check();
-        } catch (Exception e) {
+        } catch (Exception | Error e) {
             if (shutsOut(e)) {
                 throw new ClaimLostException(e);
             }
@@ -239,11 +240,14 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
         return false;
     }
 
-    private static void abort(Producer<?, ?> producer, Exception why) {
+    private static void abort(Producer<?, ?> producer, Throwable why) {
         try {
             producer.abortTransaction();
         } catch (RuntimeException e) {
-            why.addSuppressed(e);
+            // A producer that has failed for good throws the same exception again.
+            if (!e.equals(why)) {
+                why.addSuppressed(e);
+            }
         }
     }
 
