@@ -89,7 +89,10 @@ final class RedisCostTest {
     private static List<String> untilThreeHeartbeats(RedisMonitor monitor) {
         monitor.forget();
         Await.until("three heartbeats", () -> Collections.frequency(monitor.requests(), RedisMonitor.HEARTBEAT) >= 3);
-        return monitor.requests();
+        // The connection for wake-ups proves that it lives by subscribing again, whatever is held.
+        return monitor.requests().stream()
+                .filter(request -> !request.equals("subscribe"))
+                .toList();
     }
 
     private static boolean areThreeOrFourHeartbeats(List<String> requests) {
