@@ -78,7 +78,7 @@ final class KafkaAppender implements AutoCloseable {
         KafkaProducer<byte[], byte[]> used = producer();
         long start = clients.nanos();
         List<Future<RecordMetadata>> sent = new ArrayList<>(records.size());
-        // Only of a record that it did not queue does the producer tell on the caller's thread.
+        // The producer calls back on the caller's thread only if it refuses a record without queueing it.
         Thread caller = Thread.currentThread();
         AtomicBoolean refused = new AtomicBoolean();
         Callback noteRefusal =

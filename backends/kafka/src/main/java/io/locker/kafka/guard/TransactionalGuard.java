@@ -146,8 +146,8 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
      * @throws IllegalStateException if the hold was released; nothing was committed
      * @throws BackendUnavailableException if the lock could not be read; nothing was committed, and a retry is safe
      * @throws ClaimLostException if it was shut out again and again; nothing was committed
-     * @throws TransactionTimeoutException if it took too long, and was not tried again; nothing was committed, with the
-     *     one exception named there
+     * @throws TransactionTimeoutException if it took too long; it was not tried again, and nothing was committed,
+     *     except in a rare case that {@link TransactionTimeoutException} describes
      * @throws KafkaException if Kafka failed otherwise. If it failed or shut the producer out at the commit, the
      *     records may have been committed
      * @throws Exception whatever else the sending threw; nothing was committed
