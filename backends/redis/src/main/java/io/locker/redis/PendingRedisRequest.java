@@ -1,5 +1,6 @@
 package io.locker.redis;
 
+import io.lettuce.core.RedisException;
 import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.output.CommandOutput;
 import io.lettuce.core.output.NestedMultiOutput;
@@ -7,12 +8,20 @@ import io.lettuce.core.protocol.AsyncCommand;
 import io.lettuce.core.protocol.Command;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** One request on its way, which knows whether it may have left this process. */
 final class PendingRedisRequest extends AsyncCommand<byte[], byte[], List<Object>> {
     private final CommandOutput<byte[], byte[], List<Object>> answer;
-    private volatile boolean written;
+    private final AtomicReference<Fate> fate = new AtomicReference<>(Fate.QUEUED);
+
+    /** Lettuce's thread and the caller's race to end {@link #QUEUED}; the first one decides. */
+    private enum Fate {
+        QUEUED,
+        WRITTEN,
+        WITHHELD
+    }
 
     PendingRedisRequest(RedisRequest request) {
         this(request, new AnyReplyOutput());
@@ -27,17 +36,19 @@ final class PendingRedisRequest extends AsyncCommand<byte[], byte[], List<Object
     /** Lettuce asks for the bytes when it puts them into the buffer of the socket, and not before. */
     @Override
     public void encode(ByteBuf buffer) {
-        written = true;
+        if (decide(Fate.WRITTEN) == Fate.WITHHELD) {
+            throw new RedisException("The request was given up.");
+        }
         super.encode(buffer);
     }
 
-    /**
-     * Whether any of it can have been sent. Lettuce asks for no bytes of a request that is done, and sends none over a
-     * connection that is closed; so a request that has failed, or whose connection is closed, and of which nothing is
-     * written, will not be sent any more.
-     */
-    boolean isWritten() {
-        return written;
+    /** Makes sure that nothing of it is ever sent; false if it is too late for that. */
+    boolean withhold() {
+        return decide(Fate.WITHHELD) == Fate.WITHHELD;
+    }
+
+    private Fate decide(Fate wanted) {
+        return fate.updateAndGet(present -> present == Fate.QUEUED ? wanted : present);
     }
 
     /** What the server said: a byte string, a {@link String}, a {@link Long}, a list of these, or null. */

@@ -22,6 +22,7 @@ final class RedisBackend implements StoreBackend {
     /*
      * Two connections, whatever is held or awaited: one for all requests, and one that hears wake-ups. Who has replicas
      * confirm grants has a third, for the requests that wait for them, so that heartbeats do not wait too.
+     * Sentinels are watched on connections of their own.
      */
 
     private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
@@ -35,6 +36,7 @@ final class RedisBackend implements StoreBackend {
     private final RedisPrimaryConnection link;
     private final RedisPrimaryConnection confirmedLink;
     private final RedisWakeUps wakes;
+    private final SentinelWatch sentinels;
     private final RedisRecordStore store;
     private final RedisSessionStore sessions;
     private final Capabilities capabilities;
@@ -50,7 +52,11 @@ final class RedisBackend implements StoreBackend {
         confirmedLink = confirmed ? new RedisPrimaryConnection(finder, wakes::follow, timeout, time) : link;
         store = new RedisRecordStore(confirmedLink, keys, confirmed);
         sessions = new RedisSessionStore(link, keys, wakes);
+        sentinels = new SentinelWatch(finder, location.nodes(), time);
         capabilities = new Capabilities(connectOrClose(confirmed), LOOK_AGAIN, MAX_DOCUMENT);
+        if (location.primary() != null) {
+            sentinels.start(confirmed ? List.of(link, confirmedLink) : List.of(link));
+        }
     }
 
     /** Opens the backend, and looks for what is wrong with the server, so that it is said at once. */
@@ -168,6 +174,7 @@ final class RedisBackend implements StoreBackend {
     }
 
     private void closeConnections() {
+        sentinels.close();
         wakes.close();
         link.close();
         confirmedLink.close();

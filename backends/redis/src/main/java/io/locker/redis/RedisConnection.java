@@ -70,7 +70,7 @@ final class RedisConnection implements AutoCloseable {
         }
         if (failure != null) {
             throw new BrokenConnectionException(
-                    call.isWritten() ? DeliveryStatus.CUT_OFF : DeliveryStatus.NOT_SENT, failure);
+                    call.withhold() ? DeliveryStatus.NOT_SENT : DeliveryStatus.CUT_OFF, failure);
         }
         return call.said();
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -192,6 +193,16 @@ final class RedisPrimaryConnection implements AutoCloseable {
                 ? new OutcomeUnknownException(
                         RedisErrors.message(refusal, node), verdict == Verdict.FORBIDDEN ? refused : refusal)
                 : refused;
+    }
+
+    /** Ends the connection if its server is no longer the primary. The next request looks for the new one. */
+    void leaveIf(Predicate<HostPort> isReplaced) {
+        FoundPrimary found = current;
+        if (found != null
+                && !found.wire().isBroken()
+                && isReplaced.test(found.server().node())) {
+            forget(found);
+        }
     }
 
     private void forget(FoundPrimary found) {

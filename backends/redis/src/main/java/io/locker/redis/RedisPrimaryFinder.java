@@ -7,6 +7,7 @@ import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +61,7 @@ final class RedisPrimaryFinder {
             try {
                 return location.primary() == null
                         ? follow(nodes.get(at), guest, until)
-                        : follow(askSentinel(nodes.get(at), location.primary(), until), guest, deadline);
+                        : follow(askSentinel(nodes.get(at), until), guest, deadline);
             } catch (BackendUnavailableException e) {
                 failure = failure == null ? e : failure;
             }
@@ -68,9 +69,20 @@ final class RedisPrimaryFinder {
         throw failure == null ? new IllegalStateException("There is no address.") : failure;
     }
 
-    private HostPort askSentinel(HostPort sentinel, String primary, long deadline) {
-        ConnectionRequest guest = new ConnectionRequest(location.sentinelLogin(), 0, false);
-        try (RedisConnection wire = network.connect(sentinel, guest, deadline)) {
+    private HostPort askSentinel(HostPort sentinel, long deadline) {
+        try (RedisConnection wire = connectToSentinel(sentinel, deadline)) {
+            return askSentinel(wire, sentinel, deadline);
+        }
+    }
+
+    RedisConnection connectToSentinel(HostPort sentinel, long deadline) {
+        return network.connect(sentinel, new ConnectionRequest(location.sentinelLogin(), 0, false), deadline);
+    }
+
+    /** The server that a Sentinel takes for the primary. */
+    HostPort askSentinel(RedisConnection wire, HostPort sentinel, long deadline) {
+        String primary = Objects.requireNonNull(location.primary());
+        try {
             Object said = wire.ask(
                     new RedisRequest("SENTINEL").add("GET-MASTER-ADDR-BY-NAME").add(primary), deadline);
             if (said instanceof List<?> address && address.size() == 2) {

@@ -10,6 +10,8 @@ import io.locker.testkit.Await;
 import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,6 +183,20 @@ final class RedisConnectionTest {
                 .isInstanceOfSatisfying(
                         BrokenConnectionException.class,
                         fault -> assertThat(fault.kind()).isEqualTo(DeliveryStatus.NOT_SENT));
+    }
+
+    @Test
+    void aRequestIsEitherWithheldOrWritten() {
+        PendingRedisRequest withheld = new PendingRedisRequest(new RedisRequest("PING"));
+        PendingRedisRequest written = new PendingRedisRequest(new RedisRequest("PING"));
+        ByteBuf socket = Unpooled.buffer();
+
+        assertThat(withheld.withhold()).isTrue();
+        assertThatThrownBy(() -> withheld.encode(socket)).hasMessage("The request was given up.");
+        assertThat(socket.readableBytes()).isZero();
+
+        written.encode(socket);
+        assertThat(written.withhold()).isFalse();
     }
 
     @Test

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.api.LockTimeoutException;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.server.RedisLaunchConfig;
@@ -74,6 +76,31 @@ final class RedisSentinelTest {
             load.awaitGrants(SOME_GRANTS);
             RedisLoad.Report report = load.end();
             report.print(test, recovery);
+        }
+    }
+
+    /** The old primary stays one for ten seconds, and a session that is not renewed on the new one expires before. */
+    @Test
+    void aPlannedFailoverGivesNoSecondHolder() throws Exception {
+        try (Locker first = Locker.open(uri);
+                Hold hold = first.lock(NAME.value()).acquire(within(Await.SOON));
+                RedisConsole old = RedisConsole.of(primary.port());
+                RedisConsole console = RedisConsole.of(sentinel.port())) {
+            assertThat(old.ask("WAIT", "1", "10000").isNumber(1)).isTrue();
+            RedisReply unused = console.ask("SENTINEL", "FAILOVER", "mymaster");
+            Await.until(
+                    "the Sentinel names the replica",
+                    () -> console.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "mymaster")
+                            .at(1)
+                            .text()
+                            .equals(Integer.toString(replica.port())));
+
+            try (Locker second = Locker.open(uri)) {
+                Duration longerThanALease = LockerOptions.defaults().lease().plusSeconds(2);
+                assertThatThrownBy(() -> second.lock(NAME.value()).acquire(within(longerThanALease)))
+                        .isInstanceOf(LockTimeoutException.class);
+            }
+            assertThat(hold.isValid()).isTrue();
         }
     }
 

@@ -1,0 +1,88 @@
+package io.locker.redis;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.spi.HostPort;
+import io.locker.spi.TimeSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Ends connections to a primary that the Sentinels have replaced. After a planned failover, the old primary takes
+ * writes for about ten more seconds. A client that stayed there would go on with its holds while its session expires on
+ * the new primary.
+ *
+ * <p>It has a thread of its own, so that a silent Sentinel delays no heartbeat. It polls, because a Sentinel announces
+ * the switch only when all replicas follow the new primary.
+ */
+final class SentinelWatch implements AutoCloseable {
+    private static final long INTERVAL = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(1);
+
+    private final RedisPrimaryFinder finder;
+    private final List<HostPort> sentinels;
+    private final TimeSource time;
+    private final Map<HostPort, RedisConnection> connections = new HashMap<>();
+    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+
+    SentinelWatch(RedisPrimaryFinder finder, List<HostPort> sentinels, TimeSource time) {
+        this.finder = finder;
+        this.sentinels = new ArrayList<>(sentinels);
+        this.time = time;
+    }
+
+    void start(List<RedisPrimaryConnection> links) {
+        Thread thread = new Thread(() -> watch(links), "locker-redis-sentinels");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    private void watch(List<RedisPrimaryConnection> links) {
+        while (!time.await(time.nanos() + INTERVAL, closed)) {
+            links.forEach(link -> link.leaveIf(this::isReplaced));
+        }
+    }
+
+    /**
+     * Whether some Sentinel names another primary, and none names this one. So a Sentinel with old news never leads a
+     * client back. The one that confirms the primary is asked first next time.
+     */
+    private boolean isReplaced(HostPort primary) {
+        boolean namedAnother = false;
+        for (int at = 0; at < sentinels.size(); at++) {
+            try {
+                if (ask(sentinels.get(at)).equals(primary)) {
+                    Collections.rotate(sentinels, -at);
+                    return false;
+                }
+                namedAnother = true;
+            } catch (BackendUnavailableException e) {
+                // Locks go on working without Sentinels.
+            }
+        }
+        return namedAnother;
+    }
+
+    private HostPort ask(HostPort sentinel) {
+        long deadline = time.nanos() + TIMEOUT;
+        RedisConnection wire = connections.get(sentinel);
+        if (wire == null || wire.isBroken()) {
+            if (wire != null) {
+                wire.close();
+            }
+            wire = finder.connectToSentinel(sentinel, deadline);
+            connections.put(sentinel, wire);
+        }
+        return finder.askSentinel(wire, sentinel, deadline);
+    }
+
+    /** Ends the thread. The connections end with their {@link RedisConnector}. */
+    @Override
+    public void close() {
+        closed.complete(true);
+    }
+}
