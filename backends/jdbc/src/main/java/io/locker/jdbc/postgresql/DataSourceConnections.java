@@ -73,7 +73,8 @@ final class DataSourceConnections implements PostgresConnectionSource {
             boolean known = connection.isWrapperFor(BaseConnection.class);
             if (!known || connection.unwrap(BaseConnection.class).getTransactionState() != TransactionState.IDLE) {
                 throw new SQLException("The DataSource gave a connection with a transaction under way; give Locker a"
-                        + " DataSource that is not bound to the caller's transaction.");
+                        + " DataSource that is not bound to the caller's transaction. HikariCP without autoCommit needs"
+                        + " isolateInternalQueries=true and a connectionInitSql, to commit its own statements.");
             }
         }
 

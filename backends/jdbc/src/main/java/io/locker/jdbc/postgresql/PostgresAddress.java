@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
@@ -14,14 +15,17 @@ import org.postgresql.PGProperty;
 /**
  * Where a PostgreSQL backend is, taken from its address.
  *
- * @param url what the driver is given; without user, password and parameters
+ * @param urls what the driver is given, one for each host; without user, password and parameters
  * @param settings what else the driver is given
  * @param options the parameters of our own
  * @param connections how many connections at most are used for requests other than heartbeats
  * @param shown the address as people may see it
  */
 record PostgresAddress(
-        String url, Map<String, String> settings, PostgresOptions options, int connections, String shown) {
+        List<String> urls, Map<String, String> settings, PostgresOptions options, int connections, String shown) {
+    /** The kind of server that takes writes, in the words of the driver. */
+    static final String PRIMARY = "primary";
+
     private static final String SCHEMA = "schema";
     private static final String LOOK_AGAIN = "lookAgain";
     private static final String LISTEN = "listen";
@@ -37,20 +41,20 @@ record PostgresAddress(
             PGProperty.TCP_KEEP_ALIVE.getName(), "true");
 
     /** With several servers only the primary will do, and which one that is may have changed just now. */
-    private static final Map<String, String> DEFAULTS_OF_SEVERAL = Map.of(
-            PGProperty.TARGET_SERVER_TYPE.getName(), "primary",
-            PGProperty.HOST_RECHECK_SECONDS.getName(), "0");
+    private static final Map<String, String> DEFAULTS_OF_SEVERAL =
+            Map.of(PGProperty.TARGET_SERVER_TYPE.getName(), PRIMARY, PGProperty.HOST_RECHECK_SECONDS.getName(), "0");
 
     /**
-     * Copies the settings.
+     * Copies the collections.
      *
-     * @param url as above
+     * @param urls as above
      * @param settings as above
      * @param options as above
      * @param connections as above
      * @param shown as above
      */
     PostgresAddress {
+        urls = List.copyOf(urls);
         settings = Map.copyOf(settings);
     }
 
@@ -68,22 +72,23 @@ record PostgresAddress(
             putUser(rest.substring(0, at), settings);
         }
         putParameters(uri, settings);
-        String servers = servers(hosts, uri);
+        List<String> servers = servers(hosts, uri);
         DEFAULTS.forEach(settings::putIfAbsent);
-        if (hosts(servers) > 1) {
+        if (servers.size() > 1) {
+            // The driver sees one host at a time, so it would be content with the first standby.
+            settings.remove(PGProperty.TARGET_SERVER_TYPE.getName(), "preferPrimary");
             DEFAULTS_OF_SEVERAL.forEach(settings::putIfAbsent);
         }
         String database = slash < 0 ? "" : BackendUri.decode(rest.substring(slash + 1));
+        String path = "/" + URLEncoder.encode(database, StandardCharsets.UTF_8);
         return new PostgresAddress(
-                "jdbc:postgresql://" + servers + "/" + URLEncoder.encode(database, StandardCharsets.UTF_8),
+                servers.stream()
+                        .map(server -> "jdbc:postgresql://" + server + path)
+                        .toList(),
                 settings,
                 options(uri),
                 number(uri.parameters(), CONNECTIONS, CONNECTIONS_UNLESS_SET, 100),
                 uri.toString());
-    }
-
-    private static int hosts(String servers) {
-        return servers.split(",", -1).length;
     }
 
     private static void putUser(String user, Map<String, String> settings) {
@@ -108,18 +113,22 @@ record PostgresAddress(
         });
     }
 
-    private static String servers(String hosts, BackendUri uri) {
-        if (hosts.isEmpty()) {
-            return "localhost";
+    private static List<String> servers(String hosts, BackendUri uri) {
+        if (hosts.isEmpty() && uri.parameters().containsKey(PGProperty.SERVICE.getName())) {
+            // Locks on localhost would exclude nobody on other machines.
+            throw new IllegalArgumentException(
+                    "Locker does not look a service up in pg_service.conf; name its host in the address. address="
+                            + uri);
         }
-        for (String host : hosts.split(",", -1)) {
+        List<String> servers = List.of((hosts.isEmpty() ? "localhost" : hosts).split(",", -1));
+        for (String host : servers) {
             if (!host.matches(HOST)) {
                 throw new IllegalArgumentException(
                         "A server in an address is host or host:port, several with commas between; percent signs are"
                                 + " for user, password and database only. address=" + uri);
             }
         }
-        return hosts;
+        return servers;
     }
 
     private static PostgresOptions options(BackendUri uri) {
@@ -151,14 +160,14 @@ record PostgresAddress(
         return Integer.parseInt(text);
     }
 
-    /** What the driver is given, with as much time for the connection as is left. */
+    /** What the driver is given, with the time that it has for one host. */
     Properties properties(Duration connectTimeout) {
         Properties properties = new Properties();
         properties.putAll(settings);
-        // The driver bounds a connection to one server by whole seconds, and all of it by what loginTimeout says.
+        // The driver bounds each step of a connection by whole seconds, and all of it by what loginTimeout says.
         long seconds = Math.max(1, connectTimeout.plusMillis(999).toSeconds());
         properties.putIfAbsent(PGProperty.LOGIN_TIMEOUT.getName(), Float.toString(connectTimeout.toMillis() / 1000f));
-        properties.putIfAbsent(PGProperty.CONNECT_TIMEOUT.getName(), Long.toString(Math.max(1, seconds / hosts(url))));
+        properties.putIfAbsent(PGProperty.CONNECT_TIMEOUT.getName(), Long.toString(seconds));
         properties.putIfAbsent(PGProperty.SOCKET_TIMEOUT.getName(), Long.toString(seconds));
         return properties;
     }

@@ -100,10 +100,6 @@ final class PostgresErrors {
 
     private static String ofNetwork(SQLException e) {
         for (Throwable cause : all(e)) {
-            if (cause instanceof SQLTransientConnectionException) {
-                return "The DataSource had no connection free; threads that keep one while they ask for a lock wait for"
-                        + " themselves, so make it larger, or give Locker one of its own.";
-            }
             if (cause instanceof UnknownHostException) {
                 return "The host of the PostgreSQL server is not known.";
             }
@@ -113,6 +109,11 @@ final class PostgresErrors {
             if (cause instanceof ConnectException) {
                 return "No PostgreSQL server takes connections there; check host and port, and that it runs.";
             }
+        }
+        // A pool says the same when the server is away, but then names that as the cause.
+        if (all(e).stream().anyMatch(SQLTransientConnectionException.class::isInstance)) {
+            return "The DataSource had no connection free; threads that keep one while they ask for a lock wait for"
+                    + " themselves, so make it larger, or give Locker one of its own.";
         }
         return "08001".equals(e.getSQLState())
                 ? "No PostgreSQL server took the connection in time, or none of several is the primary."

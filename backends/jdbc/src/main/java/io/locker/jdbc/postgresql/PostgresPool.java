@@ -2,12 +2,9 @@ package io.locker.jdbc.postgresql;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Properties;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -26,7 +23,7 @@ final class PostgresPool implements PostgresConnectionSource {
     private static final long KEEP_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final PostgresAddress address;
-    private final Driver driver = new Driver();
+    private final PostgresConnector connector;
     private final Semaphore requests;
     private final Semaphore heartbeats = new Semaphore(1, true);
     private final ReentrantLock guard = new ReentrantLock();
@@ -35,6 +32,7 @@ final class PostgresPool implements PostgresConnectionSource {
 
     PostgresPool(PostgresAddress address) {
         this.address = address;
+        connector = new PostgresConnector(address, new Driver());
         requests = new Semaphore(address.connections(), true);
     }
 
@@ -111,29 +109,7 @@ final class PostgresPool implements PostgresConnectionSource {
         if (closed) {
             throw new SQLException("The backend is closed.");
         }
-        SQLException failure = null;
-        for (PostgresAddress servers : PgpassPasswordResolver.splitByPassword(address)) {
-            try {
-                return connect(servers, deadline, unlessSet);
-            } catch (SQLException e) {
-                // What a server said tells more than that another one is away.
-                failure = failure == null || PostgresErrors.isBroken(failure) ? e : failure;
-            }
-        }
-        throw Objects.requireNonNull(failure);
-    }
-
-    private Connection connect(PostgresAddress servers, long deadline, Map<String, String> unlessSet)
-            throws SQLException {
-        Duration connectTimeout = Duration.ofNanos(Math.max(1_000_000, deadline - System.nanoTime()));
-        Properties properties = address.properties(connectTimeout);
-        unlessSet.forEach(properties::putIfAbsent);
-        properties.putAll(servers.settings());
-        Connection connection = driver.connect(servers.url(), properties);
-        if (connection == null) {
-            throw new SQLException("The driver does not know such a URL.");
-        }
-        return connection;
+        return connector.connect(deadline, unlessSet);
     }
 
     private @Nullable Connection takeIdle() {

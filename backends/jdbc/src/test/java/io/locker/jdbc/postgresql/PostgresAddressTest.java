@@ -26,12 +26,15 @@ final class PostgresAddressTest {
 
     @Test
     void serversAndDatabaseGoToTheDriver() {
-        assertThat(address("postgresql://db/app").url()).isEqualTo("jdbc:postgresql://db/app");
-        assertThat(address("postgres://h1:5433,h2,[::1]:5434/app").url())
-                .isEqualTo("jdbc:postgresql://h1:5433,h2,[::1]:5434/app");
-        assertThat(address("postgresql:///app").url()).isEqualTo("jdbc:postgresql://localhost/app");
-        assertThat(address("postgresql://db").url()).isEqualTo("jdbc:postgresql://db/");
-        assertThat(address("postgresql://db/a%20b%3Fc").url()).isEqualTo("jdbc:postgresql://db/a+b%3Fc");
+        assertThat(address("postgresql://db/app").urls()).containsExactly("jdbc:postgresql://db/app");
+        assertThat(address("postgres://h1:5433,h2,[::1]:5434/app").urls())
+                .containsExactly(
+                        "jdbc:postgresql://h1:5433/app",
+                        "jdbc:postgresql://h2/app",
+                        "jdbc:postgresql://[::1]:5434/app");
+        assertThat(address("postgresql:///app").urls()).containsExactly("jdbc:postgresql://localhost/app");
+        assertThat(address("postgresql://db").urls()).containsExactly("jdbc:postgresql://db/");
+        assertThat(address("postgresql://db/a%20b%3Fc").urls()).containsExactly("jdbc:postgresql://db/a+b%3Fc");
     }
 
     @Test
@@ -40,7 +43,7 @@ final class PostgresAddressTest {
 
         Properties properties = address.properties(PATIENCE);
         assertThat(properties).containsEntry("user", "mé").containsEntry("password", "p@s/s:+w%");
-        assertThat(address.url()).isEqualTo("jdbc:postgresql://db/app");
+        assertThat(address.urls()).containsExactly("jdbc:postgresql://db/app");
         assertThat(address).hasToString("postgresql://db/app");
         assertThat(address.shown()).isEqualTo("postgresql://db/app");
     }
@@ -73,13 +76,16 @@ final class PostgresAddressTest {
         assertThat(address("postgresql://h1/app").properties(PATIENCE)).doesNotContainKey("targetServerType");
         assertThat(address("postgresql://h1,h2/app?targetServerType=any").properties(PATIENCE))
                 .containsEntry("targetServerType", "any");
+        assertThat(address("postgresql://h1,h2/app?targetServerType=preferPrimary")
+                        .properties(PATIENCE))
+                .containsEntry("targetServerType", "primary");
     }
 
     @Test
     void aConnectionIsGivenUpInTime() {
         assertThat(address("postgresql://h1,h2/app").properties(PATIENCE))
                 .containsEntry("loginTimeout", "1.5")
-                .containsEntry("connectTimeout", "1")
+                .containsEntry("connectTimeout", "2")
                 .containsEntry("socketTimeout", "2");
         assertThat(address("postgresql://db/app?connectTimeout=7").properties(PATIENCE))
                 .containsEntry("connectTimeout", "7");
@@ -102,6 +108,11 @@ final class PostgresAddressTest {
             })
     void aServerThatIsNoneIsRefused(String text) {
         assertRefused(text, "A server in an address is host or host:port");
+    }
+
+    @Test
+    void aServiceIsNotTakenForThisMachine() {
+        assertRefused("postgresql:///?service=prod", "Locker does not look a service up");
     }
 
     @Test

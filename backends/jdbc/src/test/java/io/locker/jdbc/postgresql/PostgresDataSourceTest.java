@@ -191,6 +191,25 @@ final class PostgresDataSourceTest {
         }
     }
 
+    @Test
+    void aPoolThatLeavesATransactionOpenIsToldTheRemedy() {
+        Consumer<HikariConfig> manual = config -> {
+            config.setAutoCommit(false);
+            config.setSchema("public");
+        };
+        try (HikariDataSource pool = pool(manual)) {
+            assertThatThrownBy(() -> options.open(pool, TIMEOUT))
+                    .hasMessageContaining("isolateInternalQueries=true and a connectionInitSql");
+        }
+        try (HikariDataSource pool = pool(manual.andThen(config -> {
+                    config.setIsolateInternalQueries(true);
+                    config.setConnectionInitSql("select 1");
+                }));
+                StoreBackend store = options.open(pool, TIMEOUT)) {
+            use(store);
+        }
+    }
+
     private static DataSource source(AtomicReference<Connection> next) {
         return (DataSource) Proxy.newProxyInstance(
                 PostgresDataSourceTest.class.getClassLoader(),

@@ -12,6 +12,7 @@ import java.net.UnknownHostException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -141,6 +142,14 @@ final class PostgresErrorsTest {
                     .hasMessageStartingWith("No PostgreSQL server takes connections there;");
             assertThat(errors.notConnected(broken(new SocketTimeoutException())))
                     .hasMessageStartingWith("The PostgreSQL server did not answer in time.");
+        }
+
+        @RepeatedTest(10)
+        void becauseAPoolCannotReachTheServer() {
+            SQLException why = broken(new ConnectException("refused"));
+
+            assertThat(errors.notConnected(new SQLTransientConnectionException("pool - not available", why)))
+                    .hasMessageStartingWith("No PostgreSQL server takes connections there;");
         }
 
         @Test

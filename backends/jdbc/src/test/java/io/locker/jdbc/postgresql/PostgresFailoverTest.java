@@ -166,6 +166,25 @@ final class PostgresFailoverTest {
         }
 
         @Test
+        @Tag("ci")
+        void aFrozenPrimaryDoesNotHideThePromotedStandby() throws Exception {
+            try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
+                    TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
+                PostgresTestSchema testSchema = PostgresTestSchema.on(primary);
+                testSchema.open().close();
+                awaitTables(testSchema, standby);
+                primary.freeze();
+                PostgresTestSchema.at(standby.url()).run("select pg_promote()");
+                String hosts = ":" + primary.port() + ",127.0.0.1:" + standby.port() + "/";
+
+                try (Locker locker = Locker.open(testSchema.address().replace(":" + primary.port() + "/", hosts));
+                        Hold hold = locker.lock("failover/42").acquire()) {
+                    assertThat(epochOf(hold.token().value())).isEqualTo(2);
+                }
+            }
+        }
+
+        @Test
         @DetectsKnownFault({"A4", "U13"})
         void aGrantThatDidNotReachThePromotedStandbyHasTheLesserToken() throws Exception {
             try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);

@@ -12,15 +12,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.postgresql.Driver;
 
 /** Passwords of several hosts. The file is named by a property of the whole process. */
 @Isolated
-final class PgpassPasswordResolverTest {
+final class PgpassTest {
     private static final String FILE = "org.postgresql.pgpassfile";
 
     @TempDir
@@ -39,8 +41,11 @@ final class PgpassPasswordResolverTest {
     }
 
     private static List<String> split(String address) {
-        return PgpassPasswordResolver.splitByPassword(PostgresAddress.of(BackendUri.parse(address))).stream()
-                .map(part -> part.url() + " " + part.settings().get("password"))
+        PostgresAddress parsed = PostgresAddress.of(BackendUri.parse(address));
+        return parsed.urls().stream()
+                .map(url -> url + " "
+                        + Objects.requireNonNull(Driver.parseURL(url, parsed.properties(Await.SOON)))
+                                .getProperty("password"))
                 .toList();
     }
 
@@ -50,8 +55,9 @@ final class PgpassPasswordResolverTest {
 
         assertThat(split("postgresql://me@a,b:5433,c,d/db"))
                 .containsExactly(
-                        "jdbc:postgresql://a,c/db red",
+                        "jdbc:postgresql://a/db red",
                         "jdbc:postgresql://b:5433/db blue",
+                        "jdbc:postgresql://c/db red",
                         "jdbc:postgresql://d/db null");
     }
 
@@ -59,7 +65,8 @@ final class PgpassPasswordResolverTest {
     void aPasswordInTheAddressWins() throws IOException {
         write("a:5432:db:me:red");
 
-        assertThat(split("postgresql://me:given@a,b/db")).containsExactly("jdbc:postgresql://a,b/db given");
+        assertThat(split("postgresql://me:given@a,b/db"))
+                .containsExactly("jdbc:postgresql://a/db given", "jdbc:postgresql://b/db given");
     }
 
     @Test

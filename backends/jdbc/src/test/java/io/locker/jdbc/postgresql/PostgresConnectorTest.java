@@ -1,0 +1,77 @@
+package io.locker.jdbc.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.spi.BackendUri;
+import io.locker.testkit.Await;
+import io.locker.testkit.server.TestServers;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.postgresql.Driver;
+
+/** An address with several hosts, of which the first does not answer. */
+final class PostgresConnectorTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(6);
+
+    private final PostgresTestSchema testSchema = PostgresTestSchema.shared();
+    private final int port = URI.create(testSchema.address()).getPort();
+    private final List<Integer> tried = new ArrayList<>();
+
+    @AfterEach
+    void removeTheSchema() {
+        testSchema.close();
+    }
+
+    private PostgresConnector connector(int first, int second, boolean firstTryIsSlow) {
+        String hosts = ":" + first + ",127.0.0.1:" + second + "/";
+        BackendUri address = BackendUri.parse(testSchema.address().replace(":" + port + "/", hosts));
+        return new PostgresConnector(PostgresAddress.of(address), new Driver() {
+            @Override
+            public @Nullable Connection connect(String url, @Nullable Properties given) throws SQLException {
+                tried.add(URI.create(url.substring("jdbc:".length())).getPort());
+                if (firstTryIsSlow && tried.size() == 1) {
+                    Await.letPass(TIMEOUT.dividedBy(3));
+                    throw new SQLException("Connection attempt timed out.", "08001");
+                }
+                return super.connect(url, given);
+            }
+        });
+    }
+
+    private static void connect(PostgresConnector connector) throws SQLException {
+        connector.connect(System.nanoTime() + TIMEOUT.toNanos(), Map.of()).close();
+    }
+
+    /** The kernel accepts connections for a frozen server, as it does for this socket. */
+    @Test
+    void aFrozenHostLeavesTimeForTheNextAndThenGoesLast() throws Exception {
+        try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            PostgresConnector connector = connector(frozen.getLocalPort(), port, false);
+
+            connect(connector);
+            connect(connector);
+
+            assertThat(tried).containsExactly(frozen.getLocalPort(), port, port);
+        }
+    }
+
+    @Test
+    void aSlowHostGetsTheTimeThatOthersDidNotNeed() throws Exception {
+        int down = TestServers.freePort();
+
+        connect(connector(port, down, true));
+
+        assertThat(tried).containsExactly(port, down, port);
+    }
+}
