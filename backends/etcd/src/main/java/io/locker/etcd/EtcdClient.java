@@ -1,9 +1,13 @@
 package io.locker.etcd;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.etcd.EtcdException.Kind;
 import io.locker.spi.TimeSource;
 import java.net.URI;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,6 +27,8 @@ final class EtcdClient implements AutoCloseable {
     private static final long FIRST_ATTEMPT = TimeUnit.SECONDS.toNanos(1);
 
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private static final Set<Kind> FAULTS_OF_ONE_MEMBER = Set.of(Kind.NOT_ACCEPTED, Kind.MEMBER_UNUSABLE, Kind.UNKNOWN);
 
     private final EtcdAddress address;
     private final Duration timeout;
@@ -83,30 +89,48 @@ final class EtcdClient implements AutoCloseable {
         if (time.nanos() - deadline >= 0) {
             throw new BackendUnavailableException("No answer came from etcd in time. address=" + address, null);
         }
+        try {
+            return callMembers(path, json, idempotent, deadline);
+        } catch (EtcdException e) {
+            if (e.kind() == Kind.UNKNOWN) {
+                // A restored cluster does not refuse a token from before. It waits for the Raft index in that token.
+                token = "";
+            }
+            throw e;
+        }
+    }
+
+    private EtcdJsonObject callMembers(String path, String json, boolean idempotent, long deadline)
+            throws EtcdException {
         int members = address.endpoints().size();
         long attemptTimeout = idempotent ? FIRST_ATTEMPT : timeout.toNanos() / 2;
+        Set<Integer> unusable = new HashSet<>();
+        EtcdException passing = null;
         for (int attempt = 1; ; attempt++) {
             int index = member.get();
-            String usedToken = token;
+            String usedToken = path.equals(AUTHENTICATE) ? "" : token;
             long start = time.nanos();
             try {
                 long until = hasSeveralMembers() ? start + Math.min(attemptTimeout, deadline - start) : deadline;
                 return transport.post(
-                        EtcdHttpTransport.request(
-                                address.endpoints().get(index), path, json, path.equals(AUTHENTICATE) ? "" : usedToken),
-                        until);
+                        EtcdHttpTransport.request(address.endpoints().get(index), path, json, usedToken), until);
             } catch (EtcdException e) {
                 EtcdAddress.Login login = address.login();
-                if (e.kind() == EtcdException.Kind.UNAUTHENTICATED && login != null && !path.equals(AUTHENTICATE)) {
+                if (e.kind() == Kind.MEMBER_UNUSABLE) {
+                    unusable.add(index);
+                } else {
+                    passing = e;
+                }
+                if (e.kind() == Kind.UNAUTHENTICATED && login != null && !path.equals(AUTHENTICATE)) {
                     logIn(login, usedToken, deadline);
-                } else if (!failOver(index, e) || (e.mayHaveWritten() && !idempotent)) {
+                } else if (!failOver(index, e) || (e.mayHaveWritten() && !idempotent) || unusable.size() == members) {
                     throw e;
                 } else if (attempt % members == 0) {
                     pause(deadline);
                 }
                 // An attempt without time for its answer would only turn a known outcome into an unknown one.
                 if (deadline - time.nanos() < Math.min(2 * PAUSE, timeout.toNanos() / 2)) {
-                    throw e;
+                    throw Objects.requireNonNullElse(passing, e);
                 }
                 attemptTimeout = Math.max(attemptTimeout, 2 * (time.nanos() - start));
             }
@@ -115,8 +139,7 @@ final class EtcdClient implements AutoCloseable {
 
     /** Goes to the next member, and says so, if the failure may be that of this one alone. */
     private boolean failOver(int from, EtcdException failure) {
-        boolean local =
-                failure.kind() == EtcdException.Kind.NOT_ACCEPTED || failure.kind() == EtcdException.Kind.UNKNOWN;
+        boolean local = FAULTS_OF_ONE_MEMBER.contains(failure.kind());
         if (local) {
             member.compareAndSet(from, (from + 1) % address.endpoints().size());
         }
@@ -132,10 +155,15 @@ final class EtcdClient implements AutoCloseable {
     private void logIn(EtcdAddress.Login login, String refusedToken, long deadline) {
         if (time.take(deadline, loggingIn)) {
             try {
-                if (token.equals(refusedToken)) {
-                    token = callIdempotent(AUTHENTICATE, EtcdRequests.authenticate(login), deadline)
+                if (refusedToken.equals(token)) {
+                    token = call(AUTHENTICATE, EtcdRequests.authenticate(login), true, deadline)
                             .text("token");
                 }
+            } catch (EtcdException e) {
+                if (e.kind() != Kind.LOGIN_DISABLED) {
+                    throw e.asUnavailable(address);
+                }
+                token = "";
             } finally {
                 loggingIn.unlock();
             }

@@ -26,6 +26,10 @@ final class EtcdException extends Exception {
         LEASE_NOT_FOUND,
         /** Nothing was changed, and somebody has to do something about it. */
         REFUSED,
+        /** Like {@link #REFUSED}, but for a setting of this member; another one may do. */
+        MEMBER_UNUSABLE,
+        /** A login was refused because none is needed. */
+        LOGIN_DISABLED,
         /** The database is full. The very write that fills it is made, and answered with this error. */
         NO_SPACE,
         /** It may have been carried out. */
@@ -48,6 +52,7 @@ final class EtcdException extends Exception {
                     "user name is empty",
                     Kind.UNAUTHENTICATED,
                     "This etcd asks for a login; write etcd://user:password@host."),
+            new Meaning("authentication is not enabled", Kind.LOGIN_DISABLED, "This etcd has no authentication."),
             new Meaning(
                     "authentication failed",
                     Kind.DENIED,
@@ -58,7 +63,8 @@ final class EtcdException extends Exception {
                     "CommonName of client",
                     Kind.DENIED,
                     "With authentication, etcd takes only client certificates without a common name over HTTP."),
-            new Meaning("HTTP request to an HTTPS server", Kind.REFUSED, "This etcd asks for TLS; write etcds://."),
+            new Meaning(
+                    "HTTP request to an HTTPS server", Kind.MEMBER_UNUSABLE, "This etcd asks for TLS; write etcds://."),
             new Meaning(
                     "request is too large|received message larger than max",
                     Kind.REFUSED,
@@ -99,7 +105,7 @@ final class EtcdException extends Exception {
         }
         if (status == HttpURLConnection.HTTP_NOT_FOUND) {
             return new EtcdException(
-                    Kind.REFUSED,
+                    Kind.MEMBER_UNUSABLE,
                     "No etcd of version 3.4 or later with --enable-grpc-gateway answers here.",
                     said,
                     null);
@@ -111,7 +117,7 @@ final class EtcdException extends Exception {
     static EtcdException ofNetwork(Throwable failure) {
         if (!new BackendUnavailableException("", failure).mayPass() && failure instanceof SSLHandshakeException) {
             return new EtcdException(
-                    Kind.REFUSED,
+                    Kind.MEMBER_UNUSABLE,
                     "TLS with etcd failed; check ca, cert, key and the name of the host.",
                     failure.toString(),
                     failure);
@@ -136,7 +142,7 @@ final class EtcdException extends Exception {
         if (kind == Kind.DENIED || (kind == Kind.UNAUTHENTICATED && address.login() == null)) {
             return BackendUnavailableException.lasting(message, new NotPermittedException(message, this));
         }
-        return kind == Kind.REFUSED || kind == Kind.NO_SPACE
+        return kind == Kind.REFUSED || kind == Kind.MEMBER_UNUSABLE || kind == Kind.NO_SPACE
                 ? BackendUnavailableException.lasting(message, this)
                 : new BackendUnavailableException(message, this);
     }

@@ -10,6 +10,7 @@ import io.locker.spi.StoreSessions;
 import io.locker.testkit.Await;
 import io.locker.testkit.WakeRecorder;
 import io.locker.testkit.server.EtcdLaunchConfig;
+import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.TestCertificate;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +47,7 @@ final class EtcdSecurityTest {
     void aUserNeedsItsPasswordAndARoleForThePrefix() throws Exception {
         try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"))) {
             enableAuthentication(server);
-            String address = server.url().replace("://", "://app:secret%22%40@");
+            String address = as("app", server.url());
 
             EtcdTestStore.takeTurns(address);
 
@@ -59,9 +61,8 @@ final class EtcdSecurityTest {
     void aClientLogsInAgainWhenItsTokenIsNoLongerValid() {
         try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"))) {
             enableAuthentication(server);
-            try (StoreBackend store =
-                            EtcdTestStore.open(server.url().replace("://", "://app:secret%22%40@"), Await.SOON);
-                    EtcdTestStore admin = new EtcdTestStore(server.url().replace("://", "://root:secret%22%40@"))) {
+            try (StoreBackend store = EtcdTestStore.open(as("app", server.url()), Await.SOON);
+                    EtcdTestStore admin = new EtcdTestStore(as("root", server.url()))) {
                 WakeRecorder woken = new WakeRecorder();
                 store.sessions().open(new StoreSessions.NewSession("one", Duration.ofMinutes(5), "me"), woken);
                 admin.call("auth/user/changepw", "{'name':'app','password':'secret\\'@'}");
@@ -72,6 +73,52 @@ final class EtcdSecurityTest {
                 Await.until("the wake-up", () -> woken.count() > 0);
             }
         }
+    }
+
+    @Test
+    void aClientGoesOnWhenAuthenticationIsDisabled() {
+        try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"))) {
+            enableAuthentication(server);
+            try (StoreBackend store = EtcdTestStore.open(as("app", server.url()), Await.SOON);
+                    EtcdTestStore admin = new EtcdTestStore(as("root", server.url()))) {
+                admin.call("auth/disable", "{}");
+
+                assertThat(store.read(new LockName("a")).document()).isNull();
+            }
+        }
+    }
+
+    /** The token names an index of the Raft log that the younger cluster has not reached. */
+    @Test
+    void aClientLogsInAgainAtAClusterThatWasMadeAnew() {
+        try (TestServer old = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"));
+                TestServer young = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"));
+                FaultProxy proxy = new FaultProxy(old.port())) {
+            try (StoreBackend store = EtcdTestStore.open(old.url(), Await.SOON)) {
+                IntStream.range(0, 50).forEach(i -> store.post(new LockName("a"), List.of("claim"), Set.of()));
+            }
+            enableAuthentication(old);
+            enableAuthentication(young);
+            String address = as("app", "etcd://127.0.0.1:" + proxy.port());
+            try (StoreBackend store = EtcdTestStore.open(address, Duration.ofSeconds(3))) {
+                proxy.leadTo(young.port());
+                proxy.cut();
+
+                Await.until("the client reads again", () -> canRead(store));
+            }
+        }
+    }
+
+    private static boolean canRead(StoreBackend store) {
+        try {
+            return store.read(new LockName("a")).inbox().isEmpty();
+        } catch (BackendUnavailableException e) {
+            return false;
+        }
+    }
+
+    private static String as(String user, String address) {
+        return address.replace("://", "://" + user + ":secret%22%40@");
     }
 
     @Test
@@ -87,7 +134,10 @@ final class EtcdSecurityTest {
             String address = server.url() + "?" + ca + "&" + identity;
 
             EtcdTestStore.takeTurns(address);
+            String wrongNameFirst = address.replace("://", "://localhost:" + server.port() + ",");
+            EtcdTestStore.takeTurns(wrongNameFirst);
 
+            EtcdTestStore.assertRefusedForGood(wrongNameFirst.replace(ca + "&", ""), "TLS with etcd failed");
             EtcdTestStore.assertRefusedForGood(server.url() + "?" + identity, "TLS with etcd failed");
             EtcdTestStore.assertRefusedForGood(address.replace("127.0.0.1", "localhost"), "TLS with etcd failed");
             EtcdTestStore.assertRefusedForGood(address + ".none", "cannot be read");
