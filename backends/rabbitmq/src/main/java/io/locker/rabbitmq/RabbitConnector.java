@@ -17,6 +17,8 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
@@ -50,6 +52,7 @@ final class RabbitConnector {
     private final TimeSource time;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), DAEMONS);
+    private volatile int firstNode;
 
     /**
      * A connection.
@@ -96,7 +99,19 @@ final class RabbitConnector {
         }
     }
 
-    /** Connects to one node. */
+    /** The nodes in the order in which to try them. */
+    List<HostPort> nodesInTurn() {
+        List<HostPort> nodes = new ArrayList<>(location.nodes());
+        Collections.rotate(nodes, -firstNode);
+        return nodes;
+    }
+
+    /** A node that has failed may have used up all the time, so the next attempt begins behind it. */
+    void tryLast(HostPort node) {
+        firstNode = location.nodes().indexOf(node) + 1;
+    }
+
+    /** Connects to one node. One that is switched off or frozen leaves time for the others. */
     ConnectionWithSocket connect(HostPort node, AtomicReference<@Nullable Socket> socket) throws IOException {
         ConnectionFactory factory = new ConnectionFactory();
         factory.setUsername(location.login().user());
@@ -107,7 +122,6 @@ final class RabbitConnector {
         factory.setTopologyRecoveryEnabled(false);
         factory.setRequestedHeartbeat(HEARTBEAT);
         int millis = (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
-        // A node that is switched off must leave time for the others.
         factory.setConnectionTimeout(Math.max(1, millis / location.nodes().size()));
         factory.setHandshakeTimeout(millis);
         factory.setChannelRpcTimeout(millis);
@@ -120,10 +134,14 @@ final class RabbitConnector {
         secure(factory, location.security());
         factory.setSocketConfigurator(factory.getSocketConfigurator().andThen(socket::set));
         List<Address> addresses = List.of(new Address(node.host(), node.port()));
+        TimeSource.Timer share =
+                time.at(time.nanos() + timeout() / Math.min(2, location.nodes().size()), () -> cut(socket));
         try {
             return new ConnectionWithSocket(factory.newConnection(threads, addresses, CLIENT_NAME), socket);
         } catch (TimeoutException e) {
             throw new IOException(e);
+        } finally {
+            share.cancel();
         }
     }
 

@@ -84,11 +84,13 @@ final class RabbitLogConnection {
      * @param above if a log is to be made, it says that it was made after this time
      */
     static RabbitLogConnection open(RabbitConnector network, long above, long deadline) {
-        Iterator<HostPort> nodes = network.location().nodes().iterator();
+        Iterator<HostPort> nodes = network.nodesInTurn().iterator();
         while (true) {
+            HostPort node = nodes.next();
             try {
-                return open(network, nodes.next(), above, deadline);
+                return open(network, node, above, deadline);
             } catch (BackendUnavailableException e) {
+                network.tryLast(node);
                 if (!e.mayPass() || !nodes.hasNext() || network.time().nanos() - deadline >= 0) {
                     throw e;
                 }

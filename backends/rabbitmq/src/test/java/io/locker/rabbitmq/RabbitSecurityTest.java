@@ -13,6 +13,8 @@ import io.locker.testkit.server.RabbitLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,6 +106,14 @@ final class RabbitSecurityTest {
     @Test
     void locksAreTakenOverTls() throws Exception {
         takesALock(secure("over-tls", trusted));
+    }
+
+    /** The kernel accepts connections for a frozen node, as it does for this socket. */
+    @Test
+    void aFrozenNodeLeavesTimeForTheHandshakeOfTheNext() throws Exception {
+        try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            takesALock(secure("behind-frozen", trusted).replace("@", "@127.0.0.1:" + frozen.getLocalPort() + ","));
+        }
     }
 
     @Test
