@@ -1,5 +1,6 @@
 package io.locker.kafka;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,6 +22,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Makes Kafka's clients, all with the same access and with times that fit the request timeout. */
 final class KafkaClientFactory implements AutoCloseable {
+    /** Kafka calls this a wrong setting, but a name may be known soon, as when containers start together. */
+    private static final String NO_KNOWN_HOST = "No resolvable bootstrap urls";
+
     /** The greatest entry that is appended, with what Kafka writes around it. */
     static final int MOST_BYTES = 8 * 1024 * 1024;
 
@@ -150,6 +154,12 @@ final class KafkaClientFactory implements AutoCloseable {
             return making.make();
         } catch (KafkaException | IllegalArgumentException e) {
             Throwable cause = e.getCause() != null ? e.getCause() : e;
+            if (firstLine(cause).startsWith(NO_KNOWN_HOST)) {
+                throw new BackendUnavailableException(
+                        "Kafka cannot be reached, because no host of its address is known. why=\"" + firstLine(cause)
+                                + '"',
+                        null);
+            }
             throw new IllegalArgumentException(
                     "The settings of Kafka's clients make no sense together. why=\"" + firstLine(cause) + '"', null);
         } finally {

@@ -54,6 +54,16 @@ final class KafkaOutageTest {
             }
         }
 
+        /** No name server is asked for this host, which is a malformed IPv6 address. */
+        @Test
+        void whoseHostIsNotKnownYetMayBeThereLater() {
+            assertThatThrownBy(() -> Locker.open("kafka://[1:2]:9092/locker").close())
+                    .hasMessageStartingWith("Kafka cannot be reached, because no host of its address is known.")
+                    .isInstanceOfSatisfying(
+                            BackendUnavailableException.class,
+                            failure -> assertThat(failure.mayPass()).isTrue());
+        }
+
         @Test
         void thatNobodyIsAtIsToldInOneSentenceWithinTheTimeout() throws Exception {
             int port = TestServers.freePort();
