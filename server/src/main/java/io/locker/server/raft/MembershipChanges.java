@@ -77,7 +77,7 @@ final class MembershipChanges {
             next.addPeer(peer);
             node.get().changePeers(next, status -> {
                 if (status.getRaftError() == RaftError.ECATCHUP && attempts > 1) {
-                    takeIn(peer, attempts - 1, done);
+                    aside(PAUSE_MILLIS).execute(() -> takeIn(peer, attempts - 1, done));
                 } else {
                     done.run(status);
                 }

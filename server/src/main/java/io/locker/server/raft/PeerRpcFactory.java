@@ -6,23 +6,43 @@ import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.impl.BoltRaftRpcFactory;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.SPI;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
-/** Makes connections to other nodes with TLS where a node's options say so; found by the engine's service loader. */
+/** Makes a node's clients for other nodes, with TLS where its options say so; found by the engine's service loader. */
 @SPI(priority = 1)
 public final class PeerRpcFactory extends BoltRaftRpcFactory {
+
+    /** A vote waits for a new connection for one such part of the election timeout. */
+    private static final int PARTS_OF_A_VOTE = 5;
 
     /** Made by the engine. */
     public PeerRpcFactory() {}
 
+    private record NodeConfig(TlsNodeOptions options) implements ConfigHelper<RpcClient> {
+        @Override
+        public void config(RpcClient client) {
+            options.tls().ifPresent(tls -> {
+                var unused = ((BoltRpcClient) client)
+                        .getRpcClient()
+                        .option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, PeerTls.out(tls));
+            });
+        }
+    }
+
     @Override
     public ConfigHelper<RpcClient> defaultJRaftClientConfigHelper(RpcOptions options) {
-        return client -> {
-            if (options instanceof TlsNodeOptions peer && client instanceof BoltRpcClient bolt) {
-                peer.tls().ifPresent(tls -> {
-                    var unused = bolt.getRpcClient()
-                            .option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, PeerTls.out(tls));
-                });
-            }
-        };
+        return options instanceof TlsNodeOptions node ? new NodeConfig(node) : client -> {};
+    }
+
+    @Override
+    public RpcClient createRpcClient(@Nullable ConfigHelper<RpcClient> helper) {
+        if (!(helper instanceof NodeConfig node)) {
+            return super.createRpcClient(helper);
+        }
+        RpcClient client =
+                new PeerRpcClient(Duration.ofMillis(node.options().getElectionTimeoutMs() / PARTS_OF_A_VOTE));
+        node.config(client);
+        return client;
     }
 }

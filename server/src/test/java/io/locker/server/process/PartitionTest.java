@@ -162,6 +162,21 @@ final class PartitionTest {
         inTime("until they serve again", took, HEALED);
     }
 
+    /** The two have no connection to the third, and each attempt to make one waits in vain. */
+    @Test
+    void twoNodesThatRestartElectWithoutTheSilentThird() {
+        for (int silent = 0; silent < NODES; silent++) {
+            awaitMore(50);
+            List<TestServer> others = List.of(servers.get((silent + 1) % NODES), servers.get((silent + 2) % NODES));
+            others.forEach(TestServer::kill);
+            network.mute(silent);
+            others.forEach(TestServer::restart);
+            awaitMore(5);
+            network.unmute(silent);
+        }
+        allIsGood();
+    }
+
     @Test
     void theLeaderHearsAndIsNotHeard() {
         awaitMore(50);
