@@ -8,6 +8,7 @@ import io.locker.api.Hold;
 import io.locker.api.Release;
 import io.locker.server.OneAtATime;
 import io.locker.server.remote.ContendingClients;
+import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +65,20 @@ final class ThreeProcessesTest {
             }
             turns.stopAndCheck();
             reporter.publishEntry("leader frozen to the 50th hold after it", took + " " + turns);
+        }
+    }
+
+    @Test
+    void aHoldOutlivesAFrozenLeaderWhateverTheRequestTimeout() throws Exception {
+        LockerOptions options = LockerOptions.defaults().withRequestTimeout(Duration.ofSeconds(30));
+        int leader = nodes.leader();
+        try (Locker locker = Locker.open(nodes.uri(), options);
+                Hold hold = locker.lock("a").acquire()) {
+            nodes.node(leader).freeze();
+
+            Await.letPass(options.lease().multipliedBy(2));
+
+            assertThat(hold.isValid()).isTrue();
         }
     }
 

@@ -80,6 +80,30 @@ final class LeaderFinderTest {
     }
 
     @Test
+    void aSilentNodeDoesNotGetItsShareOfALongTimeout() throws ExecutionException {
+        try (FaultProxy proxy = new FaultProxy(otherEndpoint.port())) {
+            proxy.freeze();
+            String address = RemoteTestSupport.at(proxy.port(), endpoint.port());
+            try (ServiceConnector service = Await.get(
+                    CompletableFuture.supplyAsync(() -> RemoteTestSupport.open(address, Duration.ofMinutes(10))))) {
+                answers(service);
+            }
+        }
+    }
+
+    /** As a follower does whose file of tokens is out of date. */
+    @Test
+    void oneNodeThatRefusesTheUserIsPassedOver() {
+        core.atTheDoor(sink -> {
+            throw new NotPermittedException("You are not known.", null);
+        });
+        try (ServiceConnector service =
+                RemoteTestSupport.open(RemoteTestSupport.at(endpoint.port(), otherEndpoint.port()))) {
+            answers(service);
+        }
+    }
+
+    @Test
     void theLeaderThatIsNamedIsFollowed() {
         core.atTheDoor(sink -> sink.end(
                 new BackendUnavailableException("Another node leads.", null),
@@ -100,9 +124,12 @@ final class LeaderFinderTest {
             answers(service);
             other.lastGuest().sink().end(new BackendUnavailableException("Enough.", null), Optional.empty());
             assertThat(listener.end()).isNotNull();
+            int askedBefore = core.guests().size();
+            long begin = System.nanoTime();
             ServiceConnection unused = service.connect(new RecordingServiceListener());
 
-            assertThat(core.guests()).hasSize(1);
+            Await.inTime(begin, Duration.ofMillis(400), "the answer, before the next node is asked too");
+            assertThat(core.guests()).hasSize(askedBefore);
             assertThat(other.guests()).hasSize(2);
         }
     }
@@ -251,7 +278,7 @@ final class LeaderFinderTest {
             });
 
             refused(
-                    RemoteTestSupport.at(endpoint.port(), otherEndpoint.port()),
+                    RemoteTestSupport.at(endpoint.port(), TestServers.freePort()),
                     "Locker's server does not let this user in. address=127.0.0.1:");
         }
 

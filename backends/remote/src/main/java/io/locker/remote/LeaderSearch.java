@@ -1,0 +1,211 @@
+package io.locker.remote;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.remote.RemoteConnection.ConnectionContext;
+import io.locker.spi.HostPort;
+import io.locker.spi.TimeSource;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One search for the node that serves, on the caller's thread. It asks the nodes in rounds. A node that refuses may
+ * name the leader, which is asked next, even if the address does not list it.
+ *
+ * <p>A slow node or name server is not given up: the search goes on beside it, and the first welcome wins. So a silent
+ * node costs only {@link #HEAD_START}, and a slow one still has the whole time.
+ */
+final class LeaderSearch implements AutoCloseable {
+    private static final long HEAD_START = TimeUnit.MILLISECONDS.toNanos(400);
+    private static final long SHORTEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long LONGEST_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final RemoteAddress location;
+    private final ConnectionContext around;
+    private final TimeSource time;
+    private final long deadline;
+    private final BooleanSupplier closed;
+    private final Deque<Target> next = new ArrayDeque<>();
+    private final Map<Target, Attempt> pending = new LinkedHashMap<>();
+    private @Nullable RemoteConnection leader;
+    private @Nullable BackendUnavailableException failure;
+    private boolean refusedForGood;
+
+    /** Whether a node has answered in this round. */
+    private boolean answered;
+
+    /** A node at one of its IP addresses; without one, the node's name has to be looked up. */
+    private record Target(HostPort node, @Nullable InetAddress number) {}
+
+    /** Completes with the IP addresses of a name, or with the welcome on the connection. */
+    private record Attempt(
+            CompletableFuture<?> result, @Nullable RemoteConnection connection) {}
+
+    LeaderSearch(RemoteAddress location, ConnectionContext around, long deadline, BooleanSupplier closed) {
+        this.location = location;
+        this.around = around;
+        this.deadline = deadline;
+        this.closed = closed;
+        time = around.time();
+    }
+
+    /**
+     * Returns the connection to the leader.
+     *
+     * @param wasThere whether to go on although no node can be reached
+     */
+    RemoteConnection run(List<HostPort> nodes, boolean wasThere) {
+        for (long pause = SHORTEST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
+            if (!refusedForGood) {
+                nodes.forEach(node -> next.add(new Target(node, null)));
+            }
+            askEach();
+            boolean mayChange = !pending.isEmpty() || (!refusedForGood && (answered || wasThere) && timeLeft() > pause);
+            if (leader == null && (!mayChange || timeLeft() <= 0 || closed.getAsBoolean())) {
+                throw failure();
+            }
+            answered = false;
+            await(pause, () -> !next.isEmpty());
+            if (leader != null) {
+                return leader;
+            }
+        }
+    }
+
+    private long timeLeft() {
+        return deadline - time.nanos();
+    }
+
+    private void askEach() {
+        Set<Target> asked = new HashSet<>();
+        while (leader == null && !next.isEmpty() && timeLeft() > 0 && !closed.getAsBoolean()) {
+            Target target = next.remove();
+            if (asked.add(target) && !pending.containsKey(target)) {
+                pending.put(target, begin(target));
+                await(Math.min(HEAD_START, timeLeft() / (next.size() + 1)), () -> !pending.containsKey(target));
+            }
+        }
+    }
+
+    private Attempt begin(Target target) {
+        HostPort node = target.node();
+        if (target.number() == null) {
+            return new Attempt(lookUp(node.host()), null);
+        }
+        InetSocketAddress found = new InetSocketAddress(target.number(), node.port());
+        RemoteConnection connection =
+                new RemoteConnection(around, node, around.network().channel(node, found));
+        try {
+            // During an election the node delays its answer. The other half of the time is for the way there and back.
+            return new Attempt(connection.open(Duration.ofNanos(Math.max(0, timeLeft()) / 2)), connection);
+        } catch (RuntimeException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /** Java's resolver has no timeout, so it gets a thread that nobody has to wait for. */
+    private static CompletableFuture<InetAddress[]> lookUp(String host) {
+        CompletableFuture<InetAddress[]> numbers = new CompletableFuture<>();
+        Runnable lookUp = () -> {
+            try {
+                numbers.complete(InetAddress.getAllByName(host));
+            } catch (UnknownHostException | RuntimeException e) {
+                numbers.completeExceptionally(e);
+            }
+        };
+        Thread thread = new Thread(lookUp, "locker-dns");
+        thread.setDaemon(true);
+        thread.start();
+        return numbers;
+    }
+
+    /** Takes answers until the leader is found, the condition holds, or so many nanoseconds have passed. */
+    private void await(long nanos, BooleanSupplier enough) {
+        long until = time.nanos() + Math.min(nanos, timeLeft());
+        while (leader == null && !enough.getAsBoolean()) {
+            CompletableFuture<?>[] results =
+                    pending.values().stream().map(Attempt::result).toArray(CompletableFuture<?>[]::new);
+            if (!time.await(until, CompletableFuture.anyOf(results))) {
+                return;
+            }
+            for (Map.Entry<Target, Attempt> one : new ArrayList<>(pending.entrySet())) {
+                if (leader == null && one.getValue().result().isDone()) {
+                    take(one.getKey(), one.getValue());
+                }
+            }
+        }
+    }
+
+    private void take(Target target, Attempt attempt) {
+        pending.remove(target);
+        Throwable why = attempt.result().handle((result, failed) -> failed).join();
+        if (why != null) {
+            close(attempt);
+            failed(target.node(), why);
+        } else if (attempt.result().join() instanceof InetAddress[] numbers) {
+            for (int at = numbers.length - 1; at >= 0; at--) {
+                next.addFirst(new Target(target.node(), numbers[at]));
+            }
+        } else {
+            leader = attempt.connection();
+        }
+    }
+
+    /** A node that answers knows more than one that does not. One that refuses the user may be alone in that. */
+    private void failed(HostPort node, Throwable why) {
+        if (RemoteErrors.isRefusal(why)) {
+            failure = refusedForGood ? failure : RemoteErrors.refused(node, why);
+            answered = true;
+            refusedForGood |= RemoteErrors.isFinal(why);
+        } else if (failure == null) {
+            failure = RemoteErrors.unreachable(node, why);
+        }
+        HostPort instead = GrpcPortDiscovery.isLikely(why)
+                ? GrpcPortDiscovery.grpc(node, location.security())
+                : RemoteErrors.leader(why);
+        if (instead != null) {
+            next.addFirst(new Target(instead, null));
+        }
+    }
+
+    private BackendUnavailableException failure() {
+        if (closed.getAsBoolean()) {
+            return new BackendUnavailableException("The backend is closed.", null);
+        }
+        HostPort silent = pending.keySet().stream()
+                .map(Target::node)
+                .findFirst()
+                .orElse(location.nodes().get(0));
+        return failure != null
+                ? failure
+                : RemoteErrors.unreachable(silent, new TimeoutException("No answer came in time."));
+    }
+
+    private static void close(Attempt attempt) {
+        RemoteConnection connection = attempt.connection();
+        if (connection != null) {
+            connection.close();
+        }
+    }
+
+    /** Ends the attempts that have not won. */
+    @Override
+    public void close() {
+        pending.values().forEach(LeaderSearch::close);
+    }
+}
