@@ -34,6 +34,7 @@ final class ChildSupervisor {
 
     private static final int RECORD_ATTEMPTS = 3;
     private static final int SIGNALLED = 128;
+    private static final int LAST_SIGNAL = 64;
     /** What ends a command that does not care, by its number. */
     private static final Map<Integer, String> ENDING = Map.of(1, "HUP", 2, "INT", 3, "QUIT", 15, "TERM");
 
@@ -120,7 +121,8 @@ final class ChildSupervisor {
                 child.noteReceived(signal);
             }
         }
-        if (child.wasToldToEnd()) {
+        // A script that is killed leaves the program that it was running, and that must not work without the lock.
+        if (child.wasToldToEnd() || (number > 0 && number <= LAST_SIGNAL)) {
             child.endRest(killAfter);
         }
         return code;

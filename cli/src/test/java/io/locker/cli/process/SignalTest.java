@@ -74,6 +74,18 @@ final class SignalTest extends CommandTest {
             Await.until("the grandchild to end", () -> !grandchild.isAlive());
         }
 
+        @ParameterizedTest
+        @CsvSource({"TERM,143", "KILL,137"})
+        void thatKillOnlyTheScriptEndItsProgramsToo(String signal, int code) throws IOException {
+            Path pid = file("pid");
+            String script = "sleep 600 >/dev/null 2>&1 & echo $! > " + pid + "; kill -" + signal + " $$";
+
+            assertThat(run("a", "--", "sh", "-c", script).exitCode()).isEqualTo(code);
+
+            long program = Long.parseLong(Files.readString(pid).strip());
+            Await.until("the program to end", () -> ProcessHandle.of(program).isEmpty());
+        }
+
         @Test
         void doNotReachTheStreams() throws IOException {
             String script = "trap '' QUIT; echo held; until test -e sent; do sleep 0.05; done; sleep 0.9";
