@@ -22,10 +22,20 @@ record BlockingCall(LockedMethod method, ProxyMethodInvocation call, Distributed
 
     /** The innermost advice: it runs inside the transaction that the method's own annotation has begun. */
     static @Nullable Object joinTransaction(MethodInvocation call) throws Throwable {
-        if (((ProxyMethodInvocation) call).getUserAttribute(HOLD) instanceof ReentrantHold held) {
-            TransactionHoldBinder.join(held);
+        if (!(((ProxyMethodInvocation) call).getUserAttribute(HOLD) instanceof ReentrantHold held)) {
+            return call.proceed();
         }
-        return call.proceed();
+        TransactionHoldBinder.join(held);
+        Object result = call.proceed();
+        if (result instanceof Future<?> || result instanceof CompletionStage<?>) {
+            return result;
+        }
+        // The transaction managers of Kafka, JMS and RabbitMQ call no synchronization before they commit.
+        Optional<Throwable> loss = LossCheck.failureOf(held.hold(), result, null);
+        if (loss.isPresent()) {
+            throw loss.get();
+        }
+        return result;
     }
 
     /** As {@link #run()}, with the failures of the lock in the future. */

@@ -19,15 +19,21 @@ final class TransactionHoldBinder {
         }
     }
 
-    private record Synchronization(ReentrantHold held) implements TransactionSynchronization {
+    private static final class Synchronization implements TransactionSynchronization {
+        private final ReentrantHold held;
+        private boolean releaseIsRegistered;
+
+        private Synchronization(ReentrantHold held) {
+            this.held = held;
+        }
+
         static void register(ReentrantHold held) {
             if (TransactionSynchronizationManager.isActualTransactionActive()
-                    && TransactionSynchronizationManager.isSynchronizationActive()) {
-                Synchronization own = new Synchronization(held);
-                if (!TransactionSynchronizationManager.getSynchronizations().contains(own)) {
-                    TransactionSynchronizationManager.registerSynchronization(own);
-                    held.keepForTransaction();
-                }
+                    && TransactionSynchronizationManager.isSynchronizationActive()
+                    && TransactionSynchronizationManager.getSynchronizations().stream()
+                            .noneMatch(one -> one instanceof Synchronization own && own.held == held)) {
+                TransactionSynchronizationManager.registerSynchronization(new Synchronization(held));
+                held.keepForTransaction();
             }
         }
 
@@ -36,9 +42,26 @@ final class TransactionHoldBinder {
             held.hold().check();
         }
 
+        /**
+         * Spring Data Redis commits in its own {@code afterCompletion}, so the release has to come after all others.
+         */
+        @Override
+        public void beforeCompletion() {
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    held.leave();
+                }
+            });
+            releaseIsRegistered = true;
+        }
+
+        /** A method that is called after the commit has missed {@link #beforeCompletion}. */
         @Override
         public void afterCompletion(int status) {
-            held.leave();
+            if (!releaseIsRegistered) {
+                held.leave();
+            }
         }
     }
 }

@@ -98,6 +98,44 @@ class LockedTransactionTest {
         assertThat(locks.isLocked("counter")).isFalse();
     }
 
+    /** Spring Data Redis commits there. */
+    @Test
+    void theLockOutlastsWhatOthersDoAfterTheCompletion() {
+        List<Boolean> locked = new ArrayList<>();
+        outer.executeWithoutResult(transaction -> counter.increment(
+                () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCompletion(int status) {
+                        locked.add(locks.isLocked("counter"));
+                    }
+                })));
+        assertThat(locked).containsExactly(true);
+        assertThat(locks.isLocked("counter")).isFalse();
+    }
+
+    @Test
+    void aCallAfterTheCommitReleasesItsLock() {
+        outer.executeWithoutResult(transaction ->
+                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                    @Override
+                    public void afterCommit() {
+                        counter.increment(() -> {});
+                    }
+                }));
+        assertThat(locks.isLocked("counter")).isFalse();
+    }
+
+    @Test
+    void aLossRollsBackUnderAManagerWithoutSynchronizations() {
+        application
+                .bean(DataSourceTransactionManager.class)
+                .setTransactionSynchronization(DataSourceTransactionManager.SYNCHRONIZATION_NEVER);
+
+        assertThatThrownBy(() -> counter.increment(() -> locks.breakLock("counter")))
+                .isInstanceOf(LockLostException.class);
+        assertThat(counter.value()).isZero();
+    }
+
     @Test
     void aLossRollsBackItsOwnTransactionAndTheCallers() {
         assertThatThrownBy(() -> counter.increment(() -> locks.breakLock("counter")))

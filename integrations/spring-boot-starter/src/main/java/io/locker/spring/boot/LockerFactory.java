@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.NamedBeanHolder;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 /** Opens the client where the properties say. It never guesses: a new dependency must not move the locks. */
@@ -69,6 +70,8 @@ record LockerFactory(LockerProperties properties, LockerOptions options, Configu
     private Locker openOn(LockerProperties.Connection use) {
         String namespace = Objects.requireNonNullElse(properties.namespace(), "locker");
         if (use == LockerProperties.Connection.REDIS) {
+            // Until a bean exists, Spring knows only the type that its method declares.
+            var unused = beans.getBeansOfType(RedisConnectionFactory.class);
             return Locker.open(
                     RedisAddressResolver.of(beans.getBean(LettuceConnectionFactory.class), namespace), options);
         }

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
@@ -42,6 +43,10 @@ import org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 class LockerAutoConfigurationTest {
@@ -112,6 +117,23 @@ class LockerAutoConfigurationTest {
                     .withPropertyValues(
                             "locker.use=redis", "locker.namespace=shop", "spring.data.redis.url=" + redis.url() + "/3")
                     .run(context -> assertSharesLocks(context.getBean(Locker.class), redis.url() + "/3?prefix=shop"));
+        }
+    }
+
+    static class OwnRedis {
+        @Bean
+        @Lazy
+        RedisConnectionFactory redis(@Value("${port}") int port) {
+            return new LettuceConnectionFactory("127.0.0.1", port);
+        }
+    }
+
+    @Test
+    void findsARedisFactoryThatIsDeclaredByItsInterface() {
+        try (TestServer redis = TestServers.own(RedisLaunchConfig.PLAIN)) {
+            runner.withUserConfiguration(OwnRedis.class)
+                    .withPropertyValues("locker.use=redis", "port=" + redis.port())
+                    .run(context -> assertSharesLocks(context.getBean(Locker.class), redis.url()));
         }
     }
 
