@@ -5,8 +5,11 @@ import io.locker.api.DistributedLock
 import io.locker.api.Hold
 import io.locker.api.LockLostException
 import io.locker.api.Release
+import java.util.concurrent.CompletableFuture
 import kotlinx.coroutines.CoroutineScope
+import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.NonCancellable
+import kotlinx.coroutines.asExecutor
 import kotlinx.coroutines.coroutineScope
 import kotlinx.coroutines.future.await
 import kotlinx.coroutines.launch
@@ -25,21 +28,25 @@ suspend fun <T> DistributedLock.withLock(
     val claim = acquireAsync(options)
     var release: Release? = null
     val result = try {
-        untilLost(claim.await(), action)
+        untilLost(claim.awaitOffCallbackThread(), action)
     } finally {
         // By the claim, since a grant may arrive together with the cancellation. The client retries a failed release.
         withContext(NonCancellable) {
             claim.cancel(false)
-            release = claim.thenCompose(Hold::releaseAsync).exceptionally { null }.await()
+            release = claim.thenCompose(Hold::releaseAsync).exceptionally { null }.awaitOffCallbackThread()
         }
     }
     if (release == Release.ALREADY_LOST) {
-        throw LockLostException(claim.await().lost().await(), result, null)
+        throw LockLostException(claim.awaitOffCallbackThread().lost().awaitOffCallbackThread(), result, null)
     }
     return result
 }
 
 private suspend fun <T> untilLost(hold: Hold, action: suspend CoroutineScope.(Hold) -> T): T = coroutineScope {
-    val watch = launch { throw LockLostException(hold.lost().await(), null, null) }
+    val watch = launch { throw LockLostException(hold.lost().awaitOffCallbackThread(), null, null) }
     coroutineScope { action(hold) }.also { watch.cancel() }
 }
+
+/** Without a dispatcher, the caller would go on in the client's one callback thread, and block all its futures. */
+private suspend fun <T> CompletableFuture<T>.awaitOffCallbackThread(): T =
+    (if (isDone) this else whenCompleteAsync({ _, _ -> }, Dispatchers.IO.asExecutor())).await()

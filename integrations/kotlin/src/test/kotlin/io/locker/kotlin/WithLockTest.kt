@@ -6,6 +6,7 @@ import io.locker.test.TestLocker
 import io.locker.testkit.Await
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineStart.UNDISPATCHED
+import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.awaitCancellation
 import kotlinx.coroutines.cancelAndJoin
 import kotlinx.coroutines.launch
@@ -28,6 +29,20 @@ class WithLockTest(private val locks: TestLocker) {
             repeat(50) { launch { lock.withLock { count = count.also { yield() } + 1 } } }
         }
         assertEquals(50, count)
+    }
+
+    @Test
+    fun withoutADispatcherNothingRunsOnTheCallbackThread() {
+        val other = locks.holdElsewhere("a")
+        val threads = mutableListOf<String>()
+        runBlocking(Dispatchers.Unconfined) {
+            launch(start = UNDISPATCHED) {
+                lock.withLock { threads += Thread.currentThread().name }
+                threads += Thread.currentThread().name
+            }
+            other.close()
+        }
+        assertEquals(listOf(false, false), threads.map { it.startsWith("locker-") })
     }
 
     @Test
