@@ -152,7 +152,7 @@ final class FileSessionStore implements StoreSessions {
     void shrink() {
         long unused = connection.look(sql -> sql.number("pragma freelist_count"));
         if (unused > UNUSED_PAGES) {
-            connection.look(sql -> sql.all(row -> true, "pragma incremental_vacuum(" + UNUSED_PAGES + ")"));
+            connection.look(sql -> sql.runToEnd("pragma incremental_vacuum(" + UNUSED_PAGES + ")"));
         }
     }
 

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,13 @@ final class SqliteStatementRunner {
     /** Runs a statement that answers nothing, and says how many rows it changed. */
     int change(String sql, Object... values) throws SQLException {
         return prepare(sql, values).executeUpdate();
+    }
+
+    /** Runs a pragma that takes several steps. A prepared statement would take only the first. */
+    int runToEnd(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return statement.executeUpdate(sql);
+        }
     }
 
     /** Returns the first row, or null if there is none. */

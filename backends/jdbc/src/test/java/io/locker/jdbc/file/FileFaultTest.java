@@ -186,6 +186,24 @@ final class FileFaultTest {
     class Using {
 
         @Test
+        void unusedPagesGoBackToTheFileSystem() {
+            open(LONG).close();
+            FileDatabaseInspector.change(directory(), "create table filler as select zeroblob(6000000)");
+            FileDatabaseInspector.change(directory(), "drop table filler");
+            assertThat(unusedPages()).isGreaterThan(1_000);
+
+            try (StoreBackend store = open(LONG)) {
+                store.sessions().open(new NewSession("one", LONG, "holder"), new WakeRecorder());
+
+                Await.until("the file shrinks", () -> unusedPages() < 500);
+            }
+        }
+
+        private int unusedPages() {
+            return Integer.parseInt(FileDatabaseInspector.ask(directory(), "pragma freelist_count"));
+        }
+
+        @Test
         void aLockKeptTooLongIsToldAndForgotten() throws Exception {
             try (StoreBackend store = open(SHORT)) {
                 long revision = write(store, "held").revision();
