@@ -55,7 +55,7 @@ final class RedisBackend implements StoreBackend {
         sentinels = new SentinelWatch(finder, location.nodes(), time);
         capabilities = new Capabilities(connectOrClose(confirmed), LOOK_AGAIN, MAX_DOCUMENT);
         if (location.primary() != null) {
-            sentinels.start(confirmed ? List.of(link, confirmedLink) : List.of(link));
+            sentinels.start(confirmed ? List.of(link, confirmedLink) : List.of(link), sessions::renewAll);
         }
     }
 

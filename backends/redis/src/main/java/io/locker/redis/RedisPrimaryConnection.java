@@ -9,11 +9,12 @@ import io.locker.redis.RedisPrimaryFinder.FoundPrimary;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,14 +196,20 @@ final class RedisPrimaryConnection implements AutoCloseable {
                 : refused;
     }
 
-    /** Ends the connection if its server is no longer the primary. The next request looks for the new one. */
-    void leaveIf(Predicate<HostPort> isReplaced) {
-        FoundPrimary found = current;
-        if (found != null
-                && !found.wire().isBroken()
-                && isReplaced.test(found.server().node())) {
-            forget(found);
+    /** The server to which there is a connection, if there is one. */
+    Optional<HostPort> server() {
+        return Optional.ofNullable(current)
+                .filter(found -> !found.wire().isBroken())
+                .map(found -> found.server().node());
+    }
+
+    /** Leaves the present server for the new primary. If that fails, the next request searches as usual. */
+    void moveTo(HostPort primary) {
+        FoundPrimary old = current;
+        if (old != null) {
+            forget(old);
         }
+        FoundPrimary unused = connect(time.nanos() + timeout, deadline -> finder.findAt(primary, deadline));
     }
 
     private void forget(FoundPrimary found) {
@@ -210,6 +217,10 @@ final class RedisPrimaryConnection implements AutoCloseable {
     }
 
     private FoundPrimary connect(long deadline) {
+        return connect(deadline, finder::find);
+    }
+
+    private FoundPrimary connect(long deadline, LongFunction<FoundPrimary> search) {
         if (closed) {
             throw closed();
         }
@@ -223,7 +234,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
         try {
             found = current;
             if (found == null || found.wire().isBroken()) {
-                found = finder.find(deadline);
+                found = search.apply(deadline);
                 current = found;
                 closeReceiver();
                 follower.accept(found.server());

@@ -45,6 +45,11 @@ final class RedisPrimaryFinder {
         return find(false, deadline);
     }
 
+    /** A connection for requests to a server that a Sentinel has just named. */
+    FoundPrimary findAt(HostPort primary, long deadline) {
+        return follow(primary, guest(false), deadline);
+    }
+
     /** A connection that hears what is published. */
     FoundPrimary findForSubscription(long deadline) {
         return find(true, deadline);

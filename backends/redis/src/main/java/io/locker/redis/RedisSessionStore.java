@@ -72,6 +72,11 @@ final class RedisSessionStore implements StoreSessions {
         return alive;
     }
 
+    /** Renews all sessions of this client between their heartbeats. The next heartbeat tells if one is dead. */
+    void renewAll() {
+        own.forEach(this::extend);
+    }
+
     private boolean extend(String session, long timeToLive) {
         List<byte[]> key = List.of(keys.session(session));
         List<byte[]> life = List.of(number(timeToLive));

@@ -8,11 +8,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends connections to a primary that the Sentinels have replaced. After a planned failover, the old primary takes
+ * Moves a client away from a primary that the Sentinels have replaced. After a planned failover, the old primary takes
  * writes for about ten more seconds. A client that stayed there would go on with its holds while its session expires on
  * the new primary.
  *
@@ -35,36 +36,52 @@ final class SentinelWatch implements AutoCloseable {
         this.time = time;
     }
 
-    void start(List<RedisPrimaryConnection> links) {
-        Thread thread = new Thread(() -> watch(links), "locker-redis-sentinels");
+    /**
+     * Begins to watch.
+     *
+     * @param renew renews the sessions. The new primary has missed their last heartbeats, so it may not wait for the
+     *     next
+     */
+    void start(List<RedisPrimaryConnection> links, Runnable renew) {
+        Thread thread = new Thread(() -> watch(links, renew), "locker-redis-sentinels");
         thread.setDaemon(true);
         thread.start();
     }
 
-    private void watch(List<RedisPrimaryConnection> links) {
+    private void watch(List<RedisPrimaryConnection> links, Runnable renew) {
         while (!time.await(time.nanos() + INTERVAL, closed)) {
-            links.forEach(link -> link.leaveIf(this::isReplaced));
+            for (RedisPrimaryConnection link : links) {
+                try {
+                    link.server().flatMap(this::successor).ifPresent(primary -> {
+                        link.moveTo(primary);
+                        renew.run();
+                    });
+                } catch (BackendUnavailableException e) {
+                    // The next request meets the same failure, and tells its caller.
+                }
+            }
         }
     }
 
     /**
-     * Whether some Sentinel names another primary, and none names this one. So a Sentinel with old news never leads a
-     * client back. The one that confirms the primary is asked first next time.
+     * The primary that a Sentinel names instead, unless any Sentinel still names this one. So a Sentinel with old news
+     * never leads a client back. The one that confirms the primary is asked first next time.
      */
-    private boolean isReplaced(HostPort primary) {
-        boolean namedAnother = false;
+    private Optional<HostPort> successor(HostPort primary) {
+        Optional<HostPort> successor = Optional.empty();
         for (int at = 0; at < sentinels.size(); at++) {
             try {
-                if (ask(sentinels.get(at)).equals(primary)) {
+                HostPort named = ask(sentinels.get(at));
+                if (named.equals(primary)) {
                     Collections.rotate(sentinels, -at);
-                    return false;
+                    return Optional.empty();
                 }
-                namedAnother = true;
+                successor = Optional.of(named);
             } catch (BackendUnavailableException e) {
                 // Locks go on working without Sentinels.
             }
         }
-        return namedAnother;
+        return successor;
     }
 
     private HostPort ask(HostPort sentinel) {

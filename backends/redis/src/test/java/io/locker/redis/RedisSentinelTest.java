@@ -10,8 +10,11 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
+import io.locker.spi.StoreBackend;
+import io.locker.spi.StoreSessions.NewSession;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
+import io.locker.testkit.WakeRecorder;
 import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -101,6 +104,26 @@ final class RedisSentinelTest {
                         .isInstanceOf(LockTimeoutException.class);
             }
             assertThat(hold.isValid()).isTrue();
+        }
+    }
+
+    @Test
+    void aSessionIsRenewedOnTheNewPrimaryWithoutAHeartbeat() {
+        try (StoreBackend store = RedisTestStore.open(uri);
+                RedisConsole old = RedisConsole.of(primary.port());
+                RedisConsole console = RedisConsole.of(sentinel.port())) {
+            store.sessions().open(new NewSession("one", Duration.ofHours(2), "holder"), new WakeRecorder());
+            assertThat(old.ask("EXPIRE", "{locker}:s:one", "600").isNumber(1)).isTrue();
+            assertThat(old.ask("WAIT", "1", "10000").isNumber(1)).isTrue();
+
+            RedisReply unused = console.ask("SENTINEL", "FAILOVER", "mymaster");
+
+            Await.until("the replica is promoted", this::isPromoted);
+            try (RedisConsole promoted = RedisConsole.of(replica.port())) {
+                Await.until(
+                        "the renewal",
+                        () -> promoted.ask("TTL", "{locker}:s:one").number() > 600);
+            }
         }
     }
 
