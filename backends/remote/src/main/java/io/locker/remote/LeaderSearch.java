@@ -43,9 +43,11 @@ final class LeaderSearch implements AutoCloseable {
     private final Map<Target, Attempt> pending = new LinkedHashMap<>();
     private @Nullable RemoteConnection leader;
     private @Nullable BackendUnavailableException failure;
-    private boolean refusedForGood;
 
-    /** Whether a node has answered in this round. */
+    /** Those that do not let this user in. They are not asked again. */
+    private final Set<Target> refusing = new HashSet<>();
+
+    /** Whether a node has answered in this round that it does not serve now. */
     private boolean answered;
 
     /** A node at one of its IP addresses; without one, the node's name has to be looked up. */
@@ -70,11 +72,10 @@ final class LeaderSearch implements AutoCloseable {
      */
     RemoteConnection run(List<HostPort> nodes, boolean wasThere) {
         for (long pause = SHORTEST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
-            if (!refusedForGood) {
-                nodes.forEach(node -> next.add(new Target(node, null)));
-            }
+            nodes.forEach(node -> next.add(new Target(node, null)));
             askEach();
-            boolean mayChange = !pending.isEmpty() || (!refusedForGood && (answered || wasThere) && timeLeft() > pause);
+            boolean mayChange =
+                    !pending.isEmpty() || ((answered || (wasThere && refusing.isEmpty())) && timeLeft() > pause);
             if (leader == null && (!mayChange || timeLeft() <= 0 || closed.getAsBoolean())) {
                 throw failure();
             }
@@ -91,7 +92,7 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     private void askEach() {
-        Set<Target> asked = new HashSet<>();
+        Set<Target> asked = new HashSet<>(refusing);
         while (leader == null && !next.isEmpty() && timeLeft() > 0 && !closed.getAsBoolean()) {
             Target target = next.remove();
             if (asked.add(target) && !pending.containsKey(target)) {
@@ -156,7 +157,7 @@ final class LeaderSearch implements AutoCloseable {
         Throwable why = attempt.result().handle((result, failed) -> failed).join();
         if (why != null) {
             close(attempt);
-            failed(target.node(), why);
+            failed(target, why);
         } else if (attempt.result().join() instanceof InetAddress[] numbers) {
             for (int at = numbers.length - 1; at >= 0; at--) {
                 next.addFirst(new Target(target.node(), numbers[at]));
@@ -167,11 +168,15 @@ final class LeaderSearch implements AutoCloseable {
     }
 
     /** A node that answers knows more than one that does not. One that refuses the user may be alone in that. */
-    private void failed(HostPort node, Throwable why) {
+    private void failed(Target target, Throwable why) {
+        HostPort node = target.node();
         if (RemoteErrors.isRefusal(why)) {
-            failure = refusedForGood ? failure : RemoteErrors.refused(node, why);
-            answered = true;
-            refusedForGood |= RemoteErrors.isFinal(why);
+            failure = refusing.isEmpty() ? RemoteErrors.refused(node, why) : failure;
+            if (RemoteErrors.isFinal(why)) {
+                refusing.add(target);
+            } else {
+                answered = true;
+            }
         } else if (failure == null) {
             failure = RemoteErrors.unreachable(node, why);
         }

@@ -72,7 +72,7 @@ final class RemoteErrors {
         return named == null ? null : HostPort.parse(named, RemoteAddress.PORT).orElse(null);
     }
 
-    /** Asking elsewhere is of no use. */
+    /** Asking this node again is of no use. */
     static boolean isFinal(Throwable why) {
         return switch (Status.fromThrowable(why).getCode()) {
             case UNAUTHENTICATED, PERMISSION_DENIED, UNIMPLEMENTED -> true;

@@ -214,6 +214,24 @@ final class LeaderFinderTest {
         }
 
         @Test
+        void aNodeThatRefusesTheUserDoesNotEndTheSearch() throws ExecutionException {
+            other.atTheDoor(sink -> {
+                throw new NotPermittedException("You are not known.", null);
+            });
+            core.atTheDoor(sink -> sink.end(new BackendUnavailableException("Not yet.", null), Optional.empty()));
+            String both = RemoteTestSupport.at(otherEndpoint.port(), endpoint.port());
+            CompletableFuture<ServiceConnector> opened =
+                    CompletableFuture.supplyAsync(() -> RemoteTestSupport.open(both, Duration.ofMinutes(1)));
+            Await.until("the third round", () -> core.guests().size() >= 3);
+
+            core.atTheDoor(sink -> {});
+
+            try (ServiceConnector service = Await.get(opened)) {
+                answers(service);
+            }
+        }
+
+        @Test
         void whoHasLittleTimeHearsThatNobodyLeads() {
             core.choose();
 
