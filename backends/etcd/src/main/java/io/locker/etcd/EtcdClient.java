@@ -5,8 +5,8 @@ import io.locker.etcd.EtcdException.Kind;
 import io.locker.spi.TimeSource;
 import java.net.URI;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Objects;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -104,7 +104,7 @@ final class EtcdClient implements AutoCloseable {
             throws EtcdException {
         int members = address.endpoints().size();
         long attemptTimeout = idempotent ? FIRST_ATTEMPT : timeout.toNanos() / 2;
-        Set<Integer> unusable = new HashSet<>();
+        Map<Integer, EtcdException> unusable = new HashMap<>();
         EtcdException passing = null;
         for (int attempt = 1; ; attempt++) {
             int index = member.get();
@@ -117,7 +117,7 @@ final class EtcdClient implements AutoCloseable {
             } catch (EtcdException e) {
                 EtcdAddress.Login login = address.login();
                 if (e.kind() == Kind.MEMBER_UNUSABLE) {
-                    unusable.add(index);
+                    unusable.put(index, e);
                 } else {
                     passing = e;
                 }
@@ -130,7 +130,7 @@ final class EtcdClient implements AutoCloseable {
                 }
                 // An attempt without time for its answer would only turn a known outcome into an unknown one.
                 if (deadline - time.nanos() < Math.min(2 * PAUSE, timeout.toNanos() / 2)) {
-                    throw Objects.requireNonNullElse(passing, e);
+                    throw passing == null ? e : passing.beside(unusable.values());
                 }
                 attemptTimeout = Math.max(attemptTimeout, 2 * (time.nanos() - start));
             }

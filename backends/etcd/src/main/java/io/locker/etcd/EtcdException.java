@@ -5,6 +5,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
+import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
@@ -127,6 +128,17 @@ final class EtcdException extends Exception {
                     Kind.NOT_ACCEPTED, "No member of etcd can be reached.", failure.toString(), failure);
         }
         return new EtcdException(Kind.UNKNOWN, "No answer came from etcd.", failure.toString(), failure);
+    }
+
+    /** This failure, with what is wrong with members that cannot be used at all. */
+    EtcdException beside(Collection<EtcdException> unusable) {
+        return unusable.isEmpty()
+                ? this
+                : new EtcdException(
+                        kind,
+                        sentence + " At one member: " + unusable.iterator().next().sentence,
+                        detail,
+                        this);
     }
 
     Kind kind() {

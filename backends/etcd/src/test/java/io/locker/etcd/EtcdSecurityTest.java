@@ -140,6 +140,9 @@ final class EtcdSecurityTest {
             EtcdTestStore.assertRefusedForGood(wrongNameFirst.replace(ca + "&", ""), "TLS with etcd failed");
             EtcdTestStore.assertRefusedForGood(server.url() + "?" + identity, "TLS with etcd failed");
             EtcdTestStore.assertRefusedForGood(address.replace("127.0.0.1", "localhost"), "TLS with etcd failed");
+            String oneIsDown = server.url() + ",127.0.0.1:" + TestServers.freePort() + "?" + identity;
+            assertThatThrownBy(() -> EtcdTestStore.open(oneIsDown, Duration.ofSeconds(4)))
+                    .hasMessageContaining("TLS with etcd failed");
             EtcdTestStore.assertRefusedForGood(address + ".none", "cannot be read");
             assertThatThrownBy(() -> EtcdTestStore.open(server.url() + "?" + ca, Duration.ofSeconds(1)))
                     .isInstanceOf(BackendUnavailableException.class);
