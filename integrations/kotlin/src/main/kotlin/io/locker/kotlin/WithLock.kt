@@ -6,11 +6,14 @@ import io.locker.api.Hold
 import io.locker.api.LockLostException
 import io.locker.api.Release
 import java.util.concurrent.CompletableFuture
+import kotlin.coroutines.ContinuationInterceptor
+import kotlinx.coroutines.CoroutineDispatcher
 import kotlinx.coroutines.CoroutineScope
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.NonCancellable
 import kotlinx.coroutines.asExecutor
 import kotlinx.coroutines.coroutineScope
+import kotlinx.coroutines.currentCoroutineContext
 import kotlinx.coroutines.future.await
 import kotlinx.coroutines.launch
 import kotlinx.coroutines.withContext
@@ -48,5 +51,8 @@ private suspend fun <T> untilLost(hold: Hold, action: suspend CoroutineScope.(Ho
 }
 
 /** Without a dispatcher, the caller would go on in the client's one callback thread, and block all its futures. */
-private suspend fun <T> CompletableFuture<T>.awaitOffCallbackThread(): T =
-    (if (isDone) this else whenCompleteAsync({ _, _ -> }, Dispatchers.IO.asExecutor())).await()
+private suspend fun <T> CompletableFuture<T>.awaitOffCallbackThread(): T {
+    val context = currentCoroutineContext()
+    val isDispatched = (context[ContinuationInterceptor] as? CoroutineDispatcher)?.isDispatchNeeded(context) == true
+    return (if (isDone || isDispatched) this else whenCompleteAsync({ _, _ -> }, Dispatchers.IO.asExecutor())).await()
+}

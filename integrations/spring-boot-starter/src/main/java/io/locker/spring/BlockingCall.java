@@ -27,10 +27,11 @@ record BlockingCall(LockedMethod method, ProxyMethodInvocation call, Distributed
         }
         TransactionHoldBinder.join(held);
         Object result = call.proceed();
-        if (result instanceof Future<?> || result instanceof CompletionStage<?>) {
+        if (result instanceof Future<?>
+                || result instanceof CompletionStage<?>
+                || !TransactionHoldBinder.commitsUnseen()) {
             return result;
         }
-        // The transaction managers of Kafka, JMS and RabbitMQ call no synchronization before they commit.
         Optional<Throwable> loss = LossCheck.failureOf(held.hold(), result, null);
         if (loss.isPresent()) {
             throw loss.get();

@@ -1,5 +1,7 @@
 package io.locker.spring;
 
+import org.springframework.transaction.NoTransactionException;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
@@ -19,12 +21,27 @@ final class TransactionHoldBinder {
         }
     }
 
+    /** Whether the thread is in a transaction that calls no synchronization, as those of Kafka, JMS and RabbitMQ. */
+    static boolean commitsUnseen() {
+        return PRESENT && Synchronization.isImpossible();
+    }
+
     private static final class Synchronization implements TransactionSynchronization {
         private final ReentrantHold held;
         private boolean releaseIsRegistered;
 
         private Synchronization(ReentrantHold held) {
             this.held = held;
+        }
+
+        static boolean isImpossible() {
+            try {
+                return !TransactionSynchronizationManager.isSynchronizationActive()
+                        && !TransactionSynchronizationManager.getResourceMap().isEmpty()
+                        && TransactionAspectSupport.currentTransactionStatus().hasTransaction();
+            } catch (NoTransactionException e) {
+                return false;
+            }
         }
 
         static void register(ReentrantHold held) {
