@@ -187,8 +187,16 @@ final class KafkaLog implements LogBackend {
 
     /** Looks at the topic and at how the log began, and returns where the newest snapshot is. */
     private Optional<SnapshotHeader> look() {
-        KnownTopic now = pin;
-        ExistingTopics found = now.made == null ? now.found : topics.reopen(now.found);
+        ExistingTopics known = pin.found;
+        ExistingTopics found = topics.reopen(known);
+        if (found.partitions() != known.partitions()) {
+            // This client would look for a lock in another partition than new clients.
+            throw BackendUnavailableException.lasting(
+                    "The topic was made anew with another number of partitions; restart this client. topic="
+                            + topicPartition.topic() + " partitions=" + found.partitions() + " before="
+                            + known.partitions(),
+                    null);
+        }
         AvailableSnapshots view = snapshots.look(found.id());
         if (view.newest().isEmpty() && view.begin() > 0) {
             throw lost(view.begin());

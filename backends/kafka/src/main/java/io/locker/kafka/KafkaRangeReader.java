@@ -16,7 +16,7 @@ final class KafkaRangeReader implements AutoCloseable {
     private final KafkaClientFactory clients;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final TopicPartition topicPartition;
-    private final long deadline;
+    private long deadline;
 
     /** Makes a reader of what is there. */
     KafkaRangeReader(KafkaClientFactory clients, TopicPartition topicPartition) {
@@ -47,6 +47,11 @@ final class KafkaRangeReader implements AutoCloseable {
         } catch (KafkaException e) {
             throw clients.errors().unavailable(e);
         }
+    }
+
+    /** Gives what follows a whole request timeout. */
+    void renewDeadline() {
+        deadline = clients.nanos() + clients.timeout().toNanos();
     }
 
     long begin() {

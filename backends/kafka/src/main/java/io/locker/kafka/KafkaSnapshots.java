@@ -255,6 +255,7 @@ final class KafkaSnapshots {
             for (SnapshotHeader head = heads.before(until); head != null; head = heads.before(head.offset)) {
                 boolean usable = head.index - 1 >= logBegin;
                 oldest = usable && (oldest == null || head.index > oldest.index) ? head : oldest;
+                reader.renewDeadline(); // a backlog that never fits into one timeout would only grow
             }
             if (oldest != null && (oldest.first > reader.begin() || oldest.index - 1 > logBegin)) {
                 delete(topicPartition, oldest.first);

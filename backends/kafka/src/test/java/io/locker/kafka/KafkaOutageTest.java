@@ -107,6 +107,19 @@ final class KafkaOutageTest {
         }
 
         @Test
+        void thatWasMadeAnewWithMorePartitionsIsRefusedByOldClients() throws Exception {
+            KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
+            try (LogBackend old = testTopic.open()) {
+                delete(testTopic);
+                testTopic.with("replication=1&partitions=2").open().close();
+
+                assertThatThrownBy(old::newest)
+                        .isInstanceOf(BackendUnavailableException.class)
+                        .hasMessageStartingWith("The topic was made anew with another number of partitions;");
+            }
+        }
+
+        @Test
         void doesNotHaveWhatWasMeantForTheOneBefore() throws Exception {
             KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
             try (LogBackend old = testTopic.open()) {

@@ -9,11 +9,13 @@ import io.locker.spi.LogBackend.Snapshot;
 import io.locker.testkit.RecordingLogFollower;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.TestServers;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -63,6 +65,28 @@ final class KafkaSnapshotsTest {
                 heard.await(2);
                 assertThat(heard.texts()).containsExactly("a", "b");
             }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aBacklogOfSnapshotsIsForgottenHoweverLongThatTakes() {
+        KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("&keep=1h");
+        long first;
+        try (LogBackend log = testTopic.open()) {
+            first = log.append("a");
+            for (int i = 0; i < 150; i++) {
+                log.save(new Snapshot(log.append("b"), "state"));
+            }
+        }
+        try (LogBackend log = testTopic
+                .with("replication=1&keep=0s")
+                .open(Duration.ofSeconds(1))
+                .partitions()
+                .get(0)) {
+            log.save(new Snapshot(log.append("c"), "state"));
+
+            assertThatThrownBy(() -> RecordingLogFollower.of(log, first)).hasMessageContaining("has forgotten");
         }
     }
 
