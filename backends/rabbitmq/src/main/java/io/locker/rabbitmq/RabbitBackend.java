@@ -143,8 +143,7 @@ final class RabbitBackend implements LogBackend {
 
     @Override
     public void save(Snapshot snapshot) {
-        long deadline = deadline();
-        RabbitLogConnection present = link(deadline);
+        RabbitLogConnection present = link(deadline());
         List<String> parts = RabbitSnapshots.parts(snapshot.text());
         if (snapshot.text().length() > present.maxBytes() / 3) {
             throw new BackendUnavailableException(
@@ -154,7 +153,7 @@ final class RabbitBackend implements LogBackend {
                             + present.maxBytes() + ' ' + shown(),
                     null);
         }
-        present.appendParts(snapshot.index(), parts, deadline);
+        present.appendParts(snapshot.index(), parts);
     }
 
     @Override

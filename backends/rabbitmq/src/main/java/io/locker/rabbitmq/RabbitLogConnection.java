@@ -223,17 +223,17 @@ final class RabbitLogConnection {
                 publish(number, RabbitMessage.write(Kind.MADE, madeAt, writer + ' ' + number, ""), deadline);
     }
 
-    /** Appends the parts of a snapshot, and returns when all are there. */
-    void appendParts(long index, List<String> parts, long deadline) {
+    /** Appends the parts of a snapshot, and returns when all are there. Each part gets a whole request timeout. */
+    void appendParts(long index, List<String> parts) {
         long first = numbers.getAndAdd(parts.size()) + 1;
         List<CompletableFuture<Long>> answers = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             RabbitMessage.SnapshotPart part = new RabbitMessage.SnapshotPart(index, i, parts.size());
             byte[] message = RabbitMessage.write(part, logCreatedAt, writer + ' ' + (first + i), parts.get(i));
-            answers.add(publish(first + i, message, deadline));
+            answers.add(publish(first + i, message, time.nanos() + network.timeout()));
         }
         for (int i = 0; i < answers.size(); i++) {
-            await(first + i, answers.get(i), deadline);
+            await(first + i, answers.get(i), time.nanos() + network.timeout());
         }
     }
 
