@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.WALRecoveryMode;
 
@@ -38,6 +39,10 @@ final class RocksSettingsTest {
             assertThat(StorageOptionsFactory.getRocksDBOptions(null, RocksDBLogStorage.class)
                             .walRecoveryMode())
                     .isEqualTo(WALRecoveryMode.TolerateCorruptedTailRecords);
+            ColumnFamilyOptions buffers =
+                    StorageOptionsFactory.getRocksDBColumnFamilyOptions(null, RocksDBLogStorage.class);
+            assertThat(buffers.writeBufferSize() * buffers.maxWriteBufferNumber())
+                    .isLessThan(100L << 20);
         }
     }
 
