@@ -16,11 +16,18 @@ final class ClusterEventLog {
 
     private final BiConsumer<Level, String> out;
     private final Map<String, Long> silentLooks = new HashMap<>();
+    private final boolean foundsAlone;
     private List<String> members = List.of();
     private long leaderlessLooks;
 
-    ClusterEventLog(BiConsumer<Level, String> out) {
+    /**
+     * Makes a log that has seen nothing.
+     *
+     * @param foundsAlone whether the node would begin a new cluster by itself if its data directory were empty
+     */
+    ClusterEventLog(BiConsumer<Level, String> out, boolean foundsAlone) {
         this.out = out;
+        this.foundsAlone = foundsAlone;
     }
 
     /** Takes one look; {@code responding} is empty unless this node leads. */
@@ -29,6 +36,7 @@ final class ClusterEventLog {
         if (!sorted.isEmpty() && !sorted.equals(members)) {
             members = sorted;
             out.accept(Level.INFO, "The cluster has these members. members=" + String.join(",", members));
+            warnOfSettings();
         }
         // A node that waits to be taken in says so itself.
         leaderlessLooks = status.leader().isEmpty() && status.waitsFor().isEmpty() ? leaderlessLooks + 1 : 0;
@@ -37,12 +45,29 @@ final class ClusterEventLog {
                     Level.WARNING,
                     "No leader is known; a majority of the members must run and reach each other. members="
                             + String.join(",", members));
+            warnOfSettings();
         }
         if (responding.isEmpty()) {
             silentLooks.clear();
         } else {
             silentLooks.keySet().retainAll(members);
             members.forEach(member -> observeMember(member, responding.contains(member)));
+        }
+    }
+
+    /** Both settings work until a node loses its disk. To refuse them would stop a cluster that serves. */
+    private void warnOfSettings() {
+        if (members.size() > 1 && foundsAlone) {
+            out.accept(
+                    Level.WARNING,
+                    "This node's --nodes names only itself, so it would begin a second cluster if it lost its disk."
+                            + " Restart it with all nodes in --nodes.");
+        }
+        if (members.size() > 1 && members.stream().anyMatch(member -> member.startsWith("["))) {
+            out.accept(
+                    Level.WARNING,
+                    "A node that is named by an IPv6 address cannot send a snapshot to one that lags or is new."
+                            + " Use host names.");
         }
     }
 

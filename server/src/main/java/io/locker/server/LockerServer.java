@@ -88,7 +88,8 @@ public final class LockerServer implements AutoCloseable {
             opened.push(engine::close);
             ClientEndpoints fronts = ClientEndpoints.open(config, engine, protection, httpLimits, metrics);
             started = true;
-            return new LockerServer(protection, engine, fronts, new NodeMonitor(engine, fronts, metrics));
+            return new LockerServer(
+                    protection, engine, fronts, new NodeMonitor(engine, fronts, metrics, config.cluster()));
         } finally {
             if (!started) {
                 opened.forEach(Runnable::run);

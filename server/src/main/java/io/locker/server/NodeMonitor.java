@@ -14,12 +14,14 @@ final class NodeMonitor implements AutoCloseable {
     private final ServerEngine engine;
     private final ClientEndpoints endpoints;
     private final NodeMetrics metrics;
-    private final ClusterEventLog events = new ClusterEventLog(LOG::log);
+    private final ClusterEventLog events;
     private final ScheduledThreadPoolExecutor executor =
             new ScheduledThreadPoolExecutor(1, NodeMonitor::daemon, new ThreadPoolExecutor.DiscardPolicy());
 
     /** Starts to look. */
-    NodeMonitor(ServerEngine engine, ClientEndpoints endpoints, NodeMetrics metrics) {
+    NodeMonitor(ServerEngine engine, ClientEndpoints endpoints, NodeMetrics metrics, ServerConfig.Cluster cluster) {
+        events = new ClusterEventLog(
+                LOG::log, cluster.founded() && cluster.nodes().size() == 1);
         this.engine = engine;
         this.endpoints = endpoints;
         this.metrics = metrics;

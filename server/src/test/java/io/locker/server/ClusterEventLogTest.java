@@ -13,7 +13,7 @@ final class ClusterEventLogTest {
     private static final String MEMBERS = "INFO The cluster has these members. members=a,b,c";
 
     private final List<String> lines = new ArrayList<>();
-    private final ClusterEventLog log = new ClusterEventLog((level, line) -> lines.add(level + " " + line));
+    private final ClusterEventLog log = new ClusterEventLog((level, line) -> lines.add(level + " " + line), false);
 
     private void look(int times, @Nullable String leader, String... responding) {
         LogStatus.Term term = new LogStatus.Term(1, Optional.ofNullable(leader));
@@ -42,6 +42,29 @@ final class ClusterEventLogTest {
         look(100, "b");
 
         assertThat(lines).containsExactly(MEMBERS);
+    }
+
+    private static List<String> warnings(boolean foundsAlone, String... members) {
+        List<String> said = new ArrayList<>();
+        LogStatus.Term term = new LogStatus.Term(1, Optional.of(members[0]));
+        new ClusterEventLog((level, line) -> said.add(line), foundsAlone)
+                .observe(new LogStatus(members[0], term, List.of(members), 0, Optional.empty()), List.of(members));
+        return said.subList(1, said.size());
+    }
+
+    @Test
+    void aSingleFounderIsWarnedWhenTheClusterHasGrown() {
+        assertThat(warnings(true, "a")).isEmpty();
+        assertThat(warnings(true, "a", "b")).singleElement().asString().contains("all nodes in --nodes");
+    }
+
+    @Test
+    void aClusterOfIpv6AddressesIsWarned() {
+        assertThat(warnings(false, "[::1]:1")).isEmpty();
+        assertThat(warnings(false, "[::1]:1", "[::1]:2"))
+                .singleElement()
+                .asString()
+                .contains("Use host names");
     }
 
     @Test

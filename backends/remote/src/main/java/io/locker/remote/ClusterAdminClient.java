@@ -18,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * every method blocks for at most the time given.
  */
 public final class ClusterAdminClient implements AutoCloseable {
+    private static final int PROBE_SECONDS = 3;
+
     private final RemoteAddress location;
     private final Duration timeout;
     private final RemoteChannelFactory network;
@@ -186,18 +189,40 @@ public final class ClusterAdminClient implements AutoCloseable {
         }
     }
 
-    /** Asks the nodes in turn until one leads. */
+    /** Asks the nodes in turn until one leads. A silent one goes last, because a change may wait for many minutes. */
     private void change(Consumer<ClusterBlockingStub> change) {
         BackendUnavailableException worst = new BackendUnavailableException("No node of the server leads.", null);
-        for (HostPort node : location.nodes()) {
+        List<HostPort> nodes = new ArrayList<>(location.nodes());
+        int given = nodes.size();
+        for (int at = 0; at < nodes.size(); at++) {
+            HostPort node = nodes.get(at);
+            if (at < given && given > 1 && isSilent(node)) {
+                nodes.add(node);
+                continue;
+            }
             try {
                 changeAt(node, change);
                 return;
             } catch (StatusRuntimeException e) {
                 worst = failure(node, e);
+                if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
+                    break; // the leader has refused, and the other nodes would only lead to it again
+                }
             }
         }
         throw worst;
+    }
+
+    private boolean isSilent(HostPort node) {
+        try {
+            Proto.StatusResponse unused = askAt(
+                    node,
+                    stub -> stub.withDeadlineAfter(PROBE_SECONDS, TimeUnit.SECONDS)
+                            .status(Proto.StatusRequest.getDefaultInstance()));
+            return false;
+        } catch (StatusRuntimeException e) {
+            return e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED;
+        }
     }
 
     private void changeAt(HostPort node, Consumer<ClusterBlockingStub> change) {

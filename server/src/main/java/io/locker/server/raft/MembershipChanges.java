@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.locker.server.log.LogException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,9 +130,24 @@ final class MembershipChanges {
 
     /** Takes a node out, with whatever data directory it counts. */
     CompletableFuture<Void> remove(String address) {
-        return whenDone(
-                "The node was not taken out. node=" + address,
-                done -> node.get().removePeer(member(address), done));
+        return whenDone("The node was not taken out. node=" + address, done -> {
+            PeerId leaving = member(address);
+            refuseToLoseMajority(leaving);
+            node.get().removePeer(leaving, done);
+        });
+    }
+
+    /** The engine would begin the change, and could then neither finish it, nor take it back, nor elect anybody. */
+    private void refuseToLoseMajority(PeerId leaving) {
+        List<PeerId> rest = new ArrayList<>(node.get().listPeers());
+        boolean isMember = rest.remove(leaving);
+        List<PeerId> silent = new ArrayList<>(rest);
+        silent.removeAll(node.get().listAlivePeers());
+        if (isMember && !rest.isEmpty() && 2 * silent.size() >= rest.size()) {
+            throw new IllegalStateException(
+                    "The other nodes would have no majority; start or remove first those that" + " do not answer: "
+                            + silent.stream().map(PeerId::getEndpoint).toList());
+        }
     }
 
     /** Returns the member of a name. */

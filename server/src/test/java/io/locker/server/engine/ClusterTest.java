@@ -166,6 +166,25 @@ class ClusterTest {
                     () -> nodes.serving().filter(node -> node == 3).isPresent());
             assertThat(line().resume("s").standings()).hasSize(302);
         }
+
+        @Test
+        void aLivingNodeIsNotRemovedWhileAnotherIsDown() {
+            int leader = nodes.leader();
+            int down = (leader + 1) % 3;
+            nodes.kill(down);
+            Await.until(
+                    "the leader misses the node",
+                    () -> !nodes.log(leader).respondingMembers().contains(nodes.address(down)));
+
+            assertThatThrownBy(() -> nodes.log(leader)
+                            .remove(nodes.address((leader + 2) % 3))
+                            .join())
+                    .hasMessageContaining("The other nodes would have no majority;")
+                    .hasMessageContaining(nodes.address(down));
+
+            nodes.log(nodes.leader()).remove(nodes.address(down)).join();
+            assertThat(nodes.log(nodes.leader()).status().members()).hasSize(2);
+        }
     }
 
     @Nested

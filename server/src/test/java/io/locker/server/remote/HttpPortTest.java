@@ -14,6 +14,7 @@ import io.locker.testkit.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -49,6 +50,22 @@ final class HttpPortTest {
             assertThat(locker.lock("c").acquire().token()).isGreaterThan(hold.token());
             assertThat(hold.isValid()).isTrue();
         }
+    }
+
+    /** The kernel accepts connections for a frozen node, as it does for this socket. */
+    @Test
+    void aBackUpDoesNotWaitForAFrozenNode() throws Exception {
+        Path file = root.resolve("backup");
+        try (TestCluster cluster = TestCluster.start(root, 1);
+                ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+                ClusterAdminClient nodes = ClusterAdminClient.open(
+                        cluster.httpUri().replace("://", "://127.0.0.1:" + frozen.getLocalPort() + ","),
+                        Duration.ofMinutes(30))) {
+            int unused = cluster.leader();
+
+            nodes.backup(file);
+        }
+        assertThat(file).isNotEmptyFile();
     }
 
     @ParameterizedTest
