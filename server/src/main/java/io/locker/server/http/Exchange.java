@@ -1,5 +1,6 @@
 package io.locker.server.http;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.server.access.NotAuthenticatedException;
 import io.locker.server.http.request.Problem;
@@ -32,6 +33,7 @@ final class Exchange {
     private boolean answered;
     private boolean forbidRedirect;
     private boolean repeatable;
+    private boolean mayHaveChanged;
 
     /**
      * Begins an exchange.
@@ -72,6 +74,11 @@ final class Exchange {
     /** The same request may come again: it is carried out once. */
     void markRepeatable() {
         repeatable = true;
+    }
+
+    /** From now on, no failure may say that nothing was changed. */
+    void markSent() {
+        mayHaveChanged = true;
     }
 
     /** Adds what is known, for whoever is told that the outcome is not. */
@@ -126,6 +133,8 @@ final class Exchange {
             fail(refused.problem());
         } else if (why instanceof EngineUnavailableException moved) {
             moved(moved);
+        } else if (why instanceof BackendUnavailableException && mayHaveChanged) {
+            fail(known(stoppedServing(why)));
         } else if (why instanceof LockException known) {
             fail(known(ProblemMapper.of(known)));
         } else if (why instanceof NotAuthenticatedException) {
@@ -164,19 +173,25 @@ final class Exchange {
         };
     }
 
+    private static Problem stoppedServing(Throwable why) {
+        return Problem.of(
+                503,
+                "outcome-unknown",
+                "The node stopped serving before the outcome was known. why=\"" + why.getMessage() + "\"",
+                false);
+    }
+
     private void moved(EngineUnavailableException moved) {
         Optional<String> url = moved.leader().map(urls);
         if (forbidRedirect) {
-            fail(Problem.of(
-                    503,
-                    "outcome-unknown",
-                    "The node stopped serving before the outcome was known. why=\"" + moved.getMessage() + "\"",
-                    false));
+            fail(stoppedServing(moved));
         } else if (url.isPresent()) {
             Problem problem = Problem.of(
                             307, "elsewhere", "Another node leads; send the same there. leader=" + url.get(), true)
                     .with("leader", url.get());
             answer(problem.response().with("Location", url.get() + uri));
+        } else if (mayHaveChanged) {
+            fail(known(stoppedServing(moved)));
         } else {
             fail(Problem.unavailable("No node that serves is known here. why=\"" + moved.getMessage() + "\""));
         }

@@ -105,6 +105,7 @@ final class PendingClaimRequest implements SessionListener {
                     new Command.OpenSession(session.id(), wanted.how().origin().holder(), session.leaseMicros()));
         }
         commands.add(ClaimController.acquire(wanted, operation.mayWait()));
+        exchange.markSent();
         connection.executeAsListener(id(), this, commands).stream()
                 .reduce((opened, asked) -> opened.thenCombine(
                         asked, (open, replied) -> open.reply() instanceof Reply.Done ? replied : open))
@@ -239,6 +240,9 @@ final class PendingClaimRequest implements SessionListener {
             giveUp().whenComplete(exchange.then(reply -> {
                 if (reply instanceof Reply.Broken) {
                     exchange.fail(ProblemMapper.of(name(), id(), reply));
+                } else if (reply instanceof Reply.Refused refused && refused.reason() != Reply.Refusal.SESSION_ENDED) {
+                    // The claim is still there, so the client has to know of it.
+                    exchange.answer(claims.waiting(operation, place, remaining()));
                 } else {
                     claims.tellBusy(exchange, connection, operation);
                 }

@@ -57,6 +57,22 @@ class HttpDocumentationTest {
         }
     }
 
+    @Test
+    void theScriptStopsIfTheLockIsBusy(@TempDir Path root) throws Exception {
+        Programs.need("curl", "curl");
+        String taking = examples().stream()
+                .map(Example::commands)
+                .filter(commands -> commands.contains("backup/acquire"))
+                .findFirst()
+                .orElseThrow()
+                .replace("10s", "1ms");
+        try (HttpCluster scene = HttpCluster.alone(root.resolve("nodes"))) {
+            String script = "at=" + scene.url(0) + "\ntake() (\n" + taking + ")\ntake; take || echo stopped\n";
+
+            assertThat(run(root, script)).containsOnlyOnce("\"state\":\"held\"").endsWith("stopped\n");
+        }
+    }
+
     private static String run(Path root, String script) throws Exception {
         Path file = Files.writeString(root.resolve("examples.sh"), script);
         Path output = root.resolve("output");

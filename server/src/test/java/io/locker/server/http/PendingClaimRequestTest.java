@@ -11,6 +11,7 @@ import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Demand;
 import io.locker.statemachine.Reply;
 import io.locker.testkit.Await;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -114,6 +115,45 @@ class PendingClaimRequestTest {
         Await.until("it is seen to", node.connection()::isIdle);
         Await.get(node.connection().resume(node.loop(), session.id()));
         assertThat(isFree()).isFalse();
+    }
+
+    @Test
+    void aNodeThatStopsDoesNotSayThatNothingWasChanged() throws Exception {
+        CompletableFuture<Response> answer = new CompletableFuture<>();
+        acquire(Duration.ofSeconds(20), false, answer);
+        node.awaitHeldUp();
+
+        node.connection().close();
+
+        assertThat(new String(Await.get(answer).body(), StandardCharsets.UTF_8))
+                .contains("problem:outcome-unknown", "\"retryIsSafe\":true");
+    }
+
+    @Test
+    void aClaimThatIsTooOldToBeWithdrawnIsToldToWaitOn() throws Exception {
+        HttpSessionId opened = HttpSessionId.of(false, HOUR, "opened");
+        node.open(opened.id());
+        CompletableFuture<Response> answer = new CompletableFuture<>();
+        acquire(new ApiRequest.RequestNumber(opened, 1), LOCK, answer);
+        node.awaitHeldUp();
+        CompletableFuture<Response> muchLater = new CompletableFuture<>();
+        acquire(new ApiRequest.RequestNumber(opened, 6_000), new LockName("other"), muchLater);
+
+        node.letGo();
+
+        assertThat(Await.get(muchLater).status()).isEqualTo(200);
+        assertThat(Await.get(answer).status()).isEqualTo(202);
+    }
+
+    private void acquire(ApiRequest.RequestNumber number, LockName name, CompletableFuture<Response> answer)
+            throws Exception {
+        ApiRequest.ClaimDetails how =
+                new ApiRequest.ClaimDetails(Demand.exclusive(), ClaimOrigin.NONE, Duration.ofSeconds(1), false);
+        node.there(() -> {
+            Exchange exchange = new Exchange(node.loop(), "/", url -> null, answer::complete);
+            claims.acquire(exchange, node.connection(), new ApiRequest.Acquire(name, number, false, how));
+            return exchange;
+        });
     }
 
     @Test
