@@ -132,13 +132,11 @@ final class EtcdException extends Exception {
 
     /** This failure, with what is wrong with members that cannot be used at all. */
     EtcdException beside(Collection<EtcdException> unusable) {
-        return unusable.isEmpty()
-                ? this
-                : new EtcdException(
-                        kind,
-                        sentence + " At one member: " + unusable.iterator().next().sentence,
-                        detail,
-                        this);
+        return unusable.stream()
+                .findFirst()
+                .map(other ->
+                        new EtcdException(kind, sentence + " At one member: " + other.sentence, other.detail, this))
+                .orElse(this);
     }
 
     Kind kind() {

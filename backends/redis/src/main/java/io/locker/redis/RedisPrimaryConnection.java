@@ -206,7 +206,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
     /** Leaves the present server for the new primary. If that fails, the next request searches as usual. */
     void moveTo(HostPort primary) {
         FoundPrimary old = current;
-        if (old != null) {
+        if (old != null && !old.server().node().equals(primary)) {
             forget(old);
         }
         FoundPrimary unused = connect(time.nanos() + timeout, deadline -> finder.findAt(primary, deadline));

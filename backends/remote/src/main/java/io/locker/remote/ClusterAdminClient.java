@@ -18,7 +18,6 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * every method blocks for at most the time given.
  */
 public final class ClusterAdminClient implements AutoCloseable {
-    private static final int PROBE_SECONDS = 3;
+    private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final RemoteAddress location;
     private final Duration timeout;
@@ -189,40 +188,27 @@ public final class ClusterAdminClient implements AutoCloseable {
         }
     }
 
-    /** Asks the nodes in turn until one leads. A silent one goes last, because a change may wait for many minutes. */
+    /** Asks the nodes in turn until one leads. */
     private void change(Consumer<ClusterBlockingStub> change) {
         BackendUnavailableException worst = new BackendUnavailableException("No node of the server leads.", null);
-        List<HostPort> nodes = new ArrayList<>(location.nodes());
-        int given = nodes.size();
-        for (int at = 0; at < nodes.size(); at++) {
-            HostPort node = nodes.get(at);
-            if (at < given && given > 1 && isSilent(node)) {
-                nodes.add(node);
-                continue;
-            }
+        boolean answered = false;
+        for (HostPort node : location.nodes()) {
             try {
                 changeAt(node, change);
                 return;
             } catch (StatusRuntimeException e) {
-                worst = failure(node, e);
-                if (e.getStatus().getCode() == Status.Code.FAILED_PRECONDITION) {
-                    break; // the leader has refused, and the other nodes would only lead to it again
-                }
+                BackendUnavailableException failure = failure(node, e);
+                boolean isAnswer = RemoteErrors.isRefusal(e) || isRefusedChange(e);
+                worst = answered && !isAnswer ? worst : failure; // a node that answers knows more
+                answered |= isAnswer;
             }
         }
         throw worst;
     }
 
-    private boolean isSilent(HostPort node) {
-        try {
-            Proto.StatusResponse unused = askAt(
-                    node,
-                    stub -> stub.withDeadlineAfter(PROBE_SECONDS, TimeUnit.SECONDS)
-                            .status(Proto.StatusRequest.getDefaultInstance()));
-            return false;
-        } catch (StatusRuntimeException e) {
-            return e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED;
-        }
+    private static boolean isRefusedChange(StatusRuntimeException why) {
+        Status.Code code = why.getStatus().getCode();
+        return code == Status.Code.FAILED_PRECONDITION || code == Status.Code.INVALID_ARGUMENT;
     }
 
     private void changeAt(HostPort node, Consumer<ClusterBlockingStub> change) {
@@ -237,7 +223,17 @@ public final class ClusterAdminClient implements AutoCloseable {
         }
     }
 
-    private static Object done(Consumer<ClusterBlockingStub> change, ClusterBlockingStub stub) {
+    /** A change may take many minutes, so a short question finds out first whether the node is frozen. */
+    private Object done(Consumer<ClusterBlockingStub> change, ClusterBlockingStub stub) {
+        try {
+            Proto.StatusResponse unused = stub.withDeadlineAfter(
+                            Math.min(PROBE_NANOS, timeout.toNanos()), TimeUnit.NANOSECONDS)
+                    .status(Proto.StatusRequest.getDefaultInstance());
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                throw e;
+            }
+        }
         change.accept(stub);
         return stub;
     }

@@ -47,7 +47,7 @@ final class LeaderSearch implements AutoCloseable {
     /** Those that do not let this user in. They are not asked again. */
     private final Set<Target> refusing = new HashSet<>();
 
-    /** Whether a node has answered in this round that it does not serve now. */
+    /** Whether a node has answered in this round that it does not serve now, and names no leader that refuses us. */
     private boolean answered;
 
     /** A node at one of its IP addresses; without one, the node's name has to be looked up. */
@@ -175,7 +175,8 @@ final class LeaderSearch implements AutoCloseable {
             if (RemoteErrors.isFinal(why)) {
                 refusing.add(target);
             } else {
-                answered = true;
+                HostPort named = RemoteErrors.leader(why);
+                answered |= refusing.stream().noneMatch(one -> one.node().equals(named));
             }
         } else if (failure == null) {
             failure = RemoteErrors.unreachable(node, why);

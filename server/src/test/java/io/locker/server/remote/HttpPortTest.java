@@ -18,6 +18,7 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,7 @@ final class HttpPortTest {
 
     /** The kernel accepts connections for a frozen node, as it does for this socket. */
     @Test
+    @Tag("ci")
     void aBackUpDoesNotWaitForAFrozenNode() throws Exception {
         Path file = root.resolve("backup");
         try (TestCluster cluster = TestCluster.start(root, 1);
