@@ -110,6 +110,8 @@
 
     <test.excludedGroups>ci,slow</test.excludedGroups>
     <test.full>false</test.full>
+    <!-- Seconds for all tests of one module. -->
+    <test.timeout>1500</test.timeout>
     <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in the
       testkit runs fewer while the processors are overloaded. -->
     <test.threadsPerCore>5</test.threadsPerCore>
@@ -681,7 +683,7 @@
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/tests-logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>
             <!-- A test that hangs is told from a slow one: it fails with the stacks of all threads. -->
-            <forkedProcessTimeoutInSeconds>1500</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${test.timeout}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = 10 m
@@ -1006,6 +1008,7 @@
       <properties>
         <test.excludedGroups />
         <test.full>true</test.full>
+        <test.timeout>7200</test.timeout>
         <test.jvm.compiler />
       </properties>
     </profile>

@@ -11,8 +11,8 @@ import java.util.Optional;
  * time it was appended; an append whose outcome is unknown may be delivered later, or never. The log forgets old
  * entries only behind a snapshot.
  *
- * <p>Methods block for at most the request timeout, or that long for each step of a large {@link #save} and may be
- * called from any thread.
+ * <p>Methods block for at most the request timeout, and may be called from any thread. {@link #save} may take that long
+ * for each of its steps.
  */
 public non-sealed interface LogBackend extends Backend {
 

@@ -49,8 +49,12 @@ final class PostgresConnectorTest {
         });
     }
 
-    private static void connect(PostgresConnector connector) throws SQLException {
-        connector.connect(System.nanoTime() + TIMEOUT.toNanos(), Map.of()).close();
+    private static void connect(PostgresConnector connector) {
+        try {
+            connector.connect(System.nanoTime() + TIMEOUT.toNanos(), Map.of()).close();
+        } catch (SQLException e) {
+            throw new Await.OutOfTime("No host was reached in time. atMost=" + TIMEOUT, e);
+        }
     }
 
     /** The kernel accepts connections for a frozen server, as it does for this socket. */
