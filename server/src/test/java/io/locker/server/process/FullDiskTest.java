@@ -36,7 +36,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("one-java")
 @Tag("ci")
 final class FullDiskTest {
-    private static final int MEGABYTES = 48;
+    /** Less than one write buffer. RocksDB reserves that much if it can, and the test would have to fill it first. */
+    private static final int MEGABYTES = 24;
+
     private static final int AT_ONCE = 100;
     private static final int PADDING = 200;
 
