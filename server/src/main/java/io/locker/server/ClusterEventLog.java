@@ -45,7 +45,6 @@ final class ClusterEventLog {
                     Level.WARNING,
                     "No leader is known; a majority of the members must run and reach each other. members="
                             + String.join(",", members));
-            warnOfSettings();
         }
         if (responding.isEmpty()) {
             silentLooks.clear();

@@ -145,7 +145,7 @@ final class MembershipChanges {
         silent.removeAll(node.get().listAlivePeers());
         if (isMember && !rest.isEmpty() && 2 * silent.size() >= rest.size()) {
             throw new IllegalStateException(
-                    "The other nodes would have no majority; start or remove first those that" + " do not answer: "
+                    "The other nodes would have no majority; start or remove first those that do not answer: "
                             + silent.stream().map(PeerId::getEndpoint).toList());
         }
     }
