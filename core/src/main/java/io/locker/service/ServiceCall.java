@@ -23,8 +23,21 @@ public sealed interface ServiceCall {
      *
      * @param id which call it is
      * @param command the command
+     * @param mayDefer for a {@link Command.Release}: the service may send {@link ServiceMessage.ReleaseAccepted} at
+     *     once, and take its time with the answer
      */
-    record ExecuteCommand(long id, Command command) implements ServiceCall {}
+    record ExecuteCommand(long id, Command command, boolean mayDefer) implements ServiceCall {
+
+        /**
+         * Makes a call that the service answers as soon as it can.
+         *
+         * @param id which call it is
+         * @param command the command
+         */
+        public ExecuteCommand(long id, Command command) {
+            this(id, command, false);
+        }
+    }
 
     /**
      * From now on this is the connection on which a session is told what happens, unless it is told on one that was

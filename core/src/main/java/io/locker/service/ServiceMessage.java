@@ -91,6 +91,14 @@ public sealed interface ServiceMessage {
     record Failed(long id, LockException why) implements Response {}
 
     /**
+     * A release has found its hold, and comes before every later call. This is not its answer: a failure of the service
+     * can still lose the release, so the client repeats it until it is answered.
+     *
+     * @param id which call it is about
+     */
+    record ReleaseAccepted(long id) implements ServiceMessage {}
+
+    /**
      * Something happened to a session that is told here, after all that was said before.
      *
      * @param event what happened

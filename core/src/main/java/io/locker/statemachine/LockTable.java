@@ -190,6 +190,29 @@ public final class LockTable {
     }
 
     /**
+     * Says whether a release, as the next command, would be answered with {@link Reply#RELEASED} and concern nobody
+     * else.
+     *
+     * @param release the command
+     * @return false if in doubt
+     */
+    public boolean isUncontended(Command.Release release) {
+        Session session = sessions.get(release.request().session());
+        if (session == null
+                || release.atLeast() != 0
+                || !release.claim().session().equals(session.id)
+                || !session.wouldApply(release.request(), limits)) {
+            return false;
+        }
+        List<LockName> names = session.locksOf(release.claim());
+        return names.size() == 1
+                && lock(names.get(0))
+                        .filter(lock -> lock.grant(release.claim()).isPresent())
+                        .filter(lock -> lock.waiting() == 0 && lock.upgrading().isEmpty())
+                        .isPresent();
+    }
+
+    /**
      * Returns the open sessions.
      *
      * @return what can be seen of them, in the order in which they were opened

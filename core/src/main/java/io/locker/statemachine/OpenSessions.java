@@ -80,6 +80,13 @@ final class OpenSessions {
             return replies.containsKey(number);
         }
 
+        /** Whether {@link #once} would apply a request, and neither refuse it nor repeat a reply. */
+        boolean wouldApply(RequestId request, StateMachineLimits limits) {
+            return request.number() > Math.max(done, request.done())
+                    && !remembers(request.number())
+                    && replies.size() < limits.session().replies();
+        }
+
         void remember(long number, Reply reply) {
             replies.put(number, reply);
         }

@@ -46,6 +46,8 @@ final class PendingRequests {
         final ClaimId at;
         /** It has been sent, and may have been taken by the log. */
         boolean maybeDone;
+        /** It is a release that a service has accepted ahead of its answer, and its owner was told. */
+        boolean accepted;
         /** How often it has been sent. */
         int sent;
         /** How often a service said that it could not carry it out. */

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * safe:
  *
  * <ol>
- *   <li>Only what the service says counts: it says nothing that could be forgotten.
+ *   <li>Only what the service says counts: it answers nothing that could be forgotten.
  *   <li>What was not answered on a connection that ended is said again on the next, with the same numbers, and the
  *       service carries it out once.
  *   <li>On a new connection each living session is resumed before anything else is said. How its claims stand then is
@@ -283,6 +283,8 @@ public final class ServiceClient {
         for (ServiceMessage word : words) {
             if (word instanceof SessionEvent happened) {
                 happened(happened.event(), happened.lock(), now);
+            } else if (word instanceof ServiceMessage.ReleaseAccepted accepted) {
+                claims.releaseAccepted(outbox.unanswered(accepted.id()), now);
             } else if (word instanceof Response answer) {
                 CallSubject matter = outbox.answered(answer.id());
                 if (matter != null) {

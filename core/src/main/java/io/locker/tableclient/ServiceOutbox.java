@@ -200,7 +200,9 @@ final class ServiceOutbox {
         }
         PendingRequest next = open.size() < MOST_OPEN ? requests.take() : null;
         while (next != null) {
-            said.add(new ServiceCall.ExecuteCommand(id(new ClaimRequest(next), now), requests.command(next)));
+            Command command = requests.command(next);
+            boolean mayDefer = command instanceof Command.Release;
+            said.add(new ServiceCall.ExecuteCommand(id(new ClaimRequest(next), now), command, mayDefer));
             next = open.size() < MOST_OPEN ? requests.take() : null;
         }
         return said;
@@ -220,6 +222,13 @@ final class ServiceOutbox {
         calls++;
         open.put(calls, new SentCall(matter, now));
         return calls;
+    }
+
+    /** Returns the request that a call carries which is not answered yet; null if there is none. */
+    @Nullable
+    PendingRequest unanswered(long id) {
+        SentCall sent = open.get(id);
+        return sent != null && sent.matter() instanceof ClaimRequest request ? request.pending() : null;
     }
 
     /** Returns what an answer is about; null if it was not asked on this connection. */

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The claims of this process on all locks of a table: what is sent for them, in requests with numbers, and how they
@@ -139,7 +140,9 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
 
     @Override
     public void takeBackAll(String session, BiConsumer<LockOperation, ClaimId> taken) {
-        requests.end(session).forEach(pending -> taken.accept(pending.operation, pending.at));
+        requests.end(session).stream()
+                .filter(pending -> !pending.accepted)
+                .forEach(pending -> taken.accept(pending.operation, pending.at));
     }
 
     // What is known of the table.
@@ -187,6 +190,14 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             }
             boolean heldBack = operation instanceof LockOperation.Settle settle && settle.unlessOthersWait();
             changed(claim, operation, heldBack && reply instanceof Reply.Done ? Reply.BUSY : reply);
+        }
+    }
+
+    /** Tells the owner that its hold is over. The request stays open, so that it is sent again until it is answered. */
+    void releaseAccepted(@Nullable PendingRequest pending, long now) {
+        if (pending != null && pending.operation instanceof LockOperation.Release && requests.isOpen(pending)) {
+            pending.accepted = true;
+            finish(pending, Reply.RELEASED, now);
         }
     }
 

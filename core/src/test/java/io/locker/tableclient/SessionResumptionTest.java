@@ -10,6 +10,7 @@ import io.locker.protocol.BackendRequest;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import io.locker.service.ServiceCall;
+import io.locker.service.ServiceMessage;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.ClaimOrigin;
@@ -50,6 +51,24 @@ final class SessionResumptionTest {
                         ServiceCall.ResumeSession.class,
                         resume -> assertThat(resume.session()).isEqualTo("a1"));
         assertThat(a.said).hasSize(before + 3);
+    }
+
+    @Test
+    void repeatsAReleaseThatWasOnlyAcceptedAndTellsItOnce() {
+        open();
+        ClaimId claim = a.acquire("a1");
+        service.settle();
+        a.release(claim);
+        ServiceCall lost = a.serviceClient.calls(service.now).get(0);
+        a.serviceClient.onMessages(List.of(new ServiceMessage.ReleaseAccepted(lost.id())), service.now);
+        assertThat(a.serviceClient.updates()).containsExactly(new ClaimUpdate.Released(claim, true));
+
+        a.disconnect();
+        service.pass(MOMENT);
+
+        assertThat(a.commands(Command.Release.class)).hasSize(1);
+        assertThat(service.table.lock(LOCK)).isEmpty();
+        assertThat(a.updates(ClaimUpdate.Released.class, claim)).isNull();
     }
 
     @Test

@@ -17,9 +17,11 @@ public final class ServiceCallCodec {
     public static Proto.Call write(ServiceCall call) {
         Proto.Call.Builder out = Proto.Call.newBuilder().setId(call.id());
         if (call instanceof ServiceCall.ExecuteCommand carry) {
-            return carry.command().dispatch(new CommandEncoder(out)).build();
-        }
-        if (call instanceof ServiceCall.ResumeSession resume) {
+            carry.command().dispatch(new CommandEncoder(out));
+            if (carry.mayDefer() && out.hasRelease()) {
+                out.getReleaseBuilder().setMayDefer(true);
+            }
+        } else if (call instanceof ServiceCall.ResumeSession resume) {
             out.setResume(Proto.Resume.newBuilder().setSession(resume.session()));
         } else if (call instanceof ServiceCall.InspectLock look) {
             out.setLook(Proto.Look.newBuilder().setLock(look.name().value()));
@@ -49,7 +51,9 @@ public final class ServiceCallCodec {
             case LOOK ->
                 new ServiceCall.InspectLock(id, new LockName(call.getLook().getLock()));
             case LIST_NAMES -> listNames(id, call.getListNames());
-            default -> new ServiceCall.ExecuteCommand(id, CommandDecoder.command(call));
+            default ->
+                new ServiceCall.ExecuteCommand(
+                        id, CommandDecoder.command(call), call.getRelease().getMayDefer());
         };
     }
 

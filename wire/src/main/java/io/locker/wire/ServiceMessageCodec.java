@@ -36,6 +36,8 @@ public final class ServiceMessageCodec {
                 inner.setLock(CommonFieldCodec.surroundings(lock));
             }
             out.setHappened(inner);
+        } else if (word instanceof ServiceMessage.ReleaseAccepted accepted) {
+            out.setReleaseAccepted(Proto.ReleaseAccepted.newBuilder().setId(accepted.id()));
         } else {
             writeSeldom(word, out);
         }
@@ -103,6 +105,8 @@ public final class ServiceMessageCodec {
                         EventCodec.read(happened.getEvent()),
                         happened.hasLock() ? CommonFieldCodec.surroundings(happened.getLock()) : null);
             }
+            case RELEASE_ACCEPTED ->
+                new ServiceMessage.ReleaseAccepted(word.getReleaseAccepted().getId());
             case RESUMED -> resumed(word.getResumed());
             case LOOKED -> looked(word.getLooked());
             case LISTED -> listed(word.getListed());

@@ -113,6 +113,13 @@ class WireCodecTest {
     }
 
     @Test
+    void aReleaseSaysWhetherItMayBeDeferred() {
+        ServiceCall call = new ServiceCall.ExecuteCommand(1, (Command) samples.make(Command.Release.class), true);
+
+        assertThat(ServiceCallCodec.read(through(ServiceCallCodec.write(call)))).isEqualTo(call);
+    }
+
+    @Test
     void everyFailureComesThrough() {
         IntStream.range(0, 5).mapToObj(samples::failure).forEach(why -> {
             ServiceMessage.Failed read = failed(through(ServiceMessageCodec.write(new ServiceMessage.Failed(7, why))));

@@ -97,7 +97,7 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
             Command command = naming.toTable(carry.command());
             checks.check(command);
             acts.begin(call.id(), command);
-            passed.add(new ServiceCall.ExecuteCommand(call.id(), command));
+            passed.add(new ServiceCall.ExecuteCommand(call.id(), command, carry.mayDefer()));
         } else if (call instanceof ServiceCall.ResumeSession resume) {
             passed.add(new ServiceCall.ResumeSession(call.id(), naming.toTable(resume.session())));
         } else if (call instanceof ServiceCall.InspectLock look) {
@@ -126,6 +126,8 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
                 told.add(telling.asUserSees(answer, rights));
             } else if (word instanceof ServiceMessage.SessionEvent happened) {
                 told.add(telling.asUserSees(happened));
+            } else if (word instanceof ServiceMessage.ReleaseAccepted) {
+                told.add(word);
             }
         }
         mouth.say(told);

@@ -3,14 +3,14 @@ package io.locker.server.engine;
 import io.locker.statemachine.Command;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that wait for the log, and entries that are under way. Whatever has arrived goes into the next entry, and
- * nothing waits for a timer: while a few entries are under way, the next one fills by itself.
+ * Calls that wait for the log, and entries that are under way. Whatever has arrived goes into the next entry. No caller
+ * waits for a timer: while a few entries are under way, the next one fills by itself.
  */
 final class AppendBacklog {
     private final ServerLimits.EntryLimits limits;
@@ -40,6 +40,12 @@ final class AppendBacklog {
 
     boolean hasWork() {
         return !waiting.isEmpty();
+    }
+
+    /** Returns the call that waits, if it is the only one and no entry is under way. */
+    @Nullable
+    ClientCall onlyCall() {
+        return waiting.size() == 1 && underWay.isEmpty() ? waiting.element() : null;
     }
 
     /**
@@ -86,14 +92,11 @@ final class AppendBacklog {
         latest = 0;
     }
 
-    /** Forgets what came on a connection and was not appended yet. */
-    void drop(ClientConnectionState connection) {
-        for (Iterator<ClientCall> each = waiting.iterator(); each.hasNext(); ) {
-            if (each.next().connection() == connection) { // compared as objects: there is one of each
-                each.remove();
-                calls--;
-            }
-        }
+    /** Forgets some of the calls that were not appended yet. */
+    void drop(Predicate<ClientCall> which) {
+        int before = waiting.size();
+        waiting.removeIf(which);
+        calls -= before - waiting.size();
     }
 
     void clear() {

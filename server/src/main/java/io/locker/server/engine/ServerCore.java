@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * questions to a majority, and words for clients come out.
  *
  * <ol>
- *   <li>Only what was applied is told, so that a leader that was deposed tells nothing that others do not know.
+ *   <li>Only what was applied is told, so that a leader that was deposed tells nothing that others do not know. The one
+ *       exception is a {@link DeferredRelease}, which grants nothing.
  *   <li>A node serves once the announcement of its own term is applied; then it knows all that was ever told.
  *   <li>A sign of life counts from its arrival and is told after a majority confirmed that this node led after that. So
  *       a new leader, who gives every session its whole lease anew, begins to count later than any client.
@@ -46,6 +47,7 @@ final class ServerCore {
     private final ServerLimits limits;
     private final ReplicatedLockTable served = new ReplicatedLockTable();
     private final AppendBacklog backlog;
+    private final DeferredRelease deferred;
     private final TableMemoryLimit memoryLimit;
     private final CallsAwaitingLeaderCheck asked = new CallsAwaitingLeaderCheck();
     private final Set<ClientConnectionState> connections = new LinkedHashSet<>();
@@ -70,6 +72,7 @@ final class ServerCore {
         this.signature = signature;
         this.limits = limits;
         backlog = new AppendBacklog(limits.ofEntry());
+        deferred = new DeferredRelease(backlog);
         memoryLimit = new TableMemoryLimit(limits.tableBytes());
     }
 
@@ -115,7 +118,7 @@ final class ServerCore {
         connectionsWithOutput.remove(connection);
         connection.sessions().forEach(session -> connectionsBySession.remove(session, connection));
         connection.sessions().clear();
-        backlog.drop(connection);
+        backlog.drop(call -> call.connection().equals(connection) && !deferred.is(call));
     }
 
     int connections() {
@@ -154,10 +157,10 @@ final class ServerCore {
             call.fail(new BackendUnavailableException("The server has too much to do. calls=" + limits.calls(), null));
         } else if (call.call() instanceof ServiceCall.ExecuteCommand carry) {
             carry(call, carry.command(), now);
-        } else {
-            if (call.call() instanceof ServiceCall.ResumeSession resume) {
-                sessionExpiry.sign(resume.session(), served.table(), now);
-            }
+        } else if (call.call() instanceof ServiceCall.ResumeSession resume) {
+            sessionExpiry.sign(resume.session(), served.table(), now);
+            asked.add(call);
+        } else if (!deferred.delays(call)) {
             asked.add(call);
         }
     }
@@ -206,6 +209,7 @@ final class ServerCore {
         connections.clear();
         connectionsBySession.clear();
         backlog.clear();
+        deferred.end();
         asked.clear();
         waits.clear();
         scanner = new TableStatisticsCollector();
@@ -232,8 +236,13 @@ final class ServerCore {
         long time = leading.time(now);
         List<Command> chores =
                 sessionExpiry.due(now) - now <= 0 ? sessionExpiry.expireCommands(served.table(), now) : List.of();
-        if (chores.isEmpty() && !backlog.hasWork() && isTickDue(time)) {
-            chores = List.of(new Command.Tick());
+        if (chores.isEmpty() && isTickDue(time)) {
+            chores = backlog.hasWork() ? List.of() : List.of(new Command.Tick());
+        } else if (chores.isEmpty()) {
+            deferred.acceptIfAlone(served.table(), time, now);
+            if (deferred.isWaitingAlone() && now - deferred.appendAt() < 0) {
+                return null;
+            }
         }
         return backlog.next(leading.term(), time, chores);
     }
@@ -267,6 +276,7 @@ final class ServerCore {
                             ? new BackendUnavailableException("The server could not write the command down.", null)
                             : new OutcomeUnknownException(
                                     "The server does not know what became of the command.", null));
+            resumeReadsAfter(call);
         }
         for (Command chore : batch.chores()) {
             if (chore instanceof Command.NewTerm) {
@@ -274,6 +284,12 @@ final class ServerCore {
             } else if (chore instanceof Command.ExpireSession expire) {
                 sessionExpiry.takeDeferred(expire.session()).forEach(asked::add);
             }
+        }
+    }
+
+    private void resumeReadsAfter(ClientCall answered) {
+        if (deferred.is(answered)) {
+            deferred.end().forEach(asked::add);
         }
     }
 
@@ -331,6 +347,7 @@ final class ServerCore {
         }
         if (call != null) {
             call.connection().answer(words.replied(call.call().id(), command, step));
+            resumeReadsAfter(call);
         }
         if (command instanceof Command.ExpireSession expire) {
             sessionExpiry.takeDeferred(expire.session()).forEach(waiting -> answer(waiting, now));
@@ -424,7 +441,7 @@ final class ServerCore {
         if (change != 0 && backlog.latest() < change) {
             due = Math.min(due, leading.monotonicTimeOf(change) - now);
         }
-        return now + due;
+        return now + (deferred.isWaitingAlone() ? Math.min(due, deferred.appendAt() - now) : due);
     }
 
     /** Returns what clients are told who come while this node does not serve. */

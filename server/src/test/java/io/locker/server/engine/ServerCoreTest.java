@@ -2,87 +2,16 @@ package io.locker.server.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.replica.LogEntryCodec;
 import io.locker.server.log.ReplicatedLog.AppendFailure;
-import io.locker.service.ServiceCall;
 import io.locker.service.ServiceMessage;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Reply;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** The rules of the core, step by step, with a log and a clock that the test holds. */
-class ServerCoreTest {
-    private static final long SECOND = 1_000_000_000L;
-
-    private final ServerCore core = new ServerCore("n1", "n1/1/2", ServerLimits.defaults());
-    private final ArrayDeque<AppendBatch> appended = new ArrayDeque<>();
-    private long now = 5 * SECOND;
-    private long index;
-    private long ids;
-
-    /** Hands out the entries that the core wants to append; they are not applied yet. */
-    private int append() {
-        int count = 0;
-        for (AppendBatch batch = core.next(now); batch != null; batch = core.next(now)) {
-            appended.add(batch);
-            count++;
-        }
-        return count;
-    }
-
-    private void applyNext() {
-        index++;
-        core.apply(index, ServerLogEntry.decode(ServerLogEntry.encode(appended.remove(), "n1/1/2")), now);
-    }
-
-    private void run() {
-        append();
-        while (!appended.isEmpty()) {
-            applyNext();
-            append();
-        }
-    }
-
-    private void lead(long term) {
-        core.leads(term, now, 1_000_000);
-        run();
-    }
-
-    private long say(ClientConnectionState connection, Command command) {
-        ids++;
-        boolean beats = command instanceof Command.Heartbeat;
-        core.receive(
-                new ClientCall(
-                        connection,
-                        new ServiceCall.ExecuteCommand(ids, command),
-                        beats ? "" : LogEntryCodec.line(command)),
-                now);
-        return ids;
-    }
-
-    private void confirm() {
-        long question = core.beginQuorumCheck();
-        assertThat(question).isNotZero();
-        core.confirmed(question, true, now);
-    }
-
-    private static List<ServiceMessage> heard(ClientConnectionState connection) {
-        return new ArrayList<>(connection.takeOutgoing());
-    }
-
-    private ClientConnectionState lineWith(String session, long leaseSeconds) {
-        ClientConnectionState connection = core.open();
-        say(connection, new Command.OpenSession(session, "tests", leaseSeconds * 1_000_000));
-        run();
-        heard(connection);
-        return connection;
-    }
-
+/** The rules of the core, step by step. */
+class ServerCoreTest extends SteppedCore {
     @Nested
     class Serving {
         @Test

@@ -55,6 +55,8 @@ final class ServerPlantedBugTest {
                 search(PlantedBug.TOLD_ON_THE_OLD_LINE, LIVENESS),
                 search(PlantedBug.LATE_LINE_TAKES_SESSION, LIVENESS),
                 search(PlantedBug.LINE_END_FORGETS_CALLS, LIVENESS, NOTHING_LEFT),
+                search(PlantedBug.ACCEPTED_RELEASE_FORGOTTEN, LIVENESS, NOTHING_LEFT),
+                search(PlantedBug.RELEASE_ACCEPTED_BLINDLY, LOSS_IS_TOLD),
                 search(PlantedBug.TOGETHER_APART, EXCLUSION),
                 search(PlantedBug.DEADLOCK_UNNOTICED, LIVENESS),
                 search(PlantedBug.WORK_RENUMBERED, MERGED),

@@ -36,6 +36,7 @@ final class ServiceClientProcess extends TableClientProcess {
     private final SimProcess host;
     private final NetworkLink link;
     private final ServiceClient serviceClient;
+    private final AcceptedReleaseCheck releases;
     private final Map<Long, BackendRequest> asked = new HashMap<>();
     private final Map<Long, Consumer<LockInspected>> looks = new HashMap<>();
     /** Requests that were sent before, where they are not sent again by mistake. */
@@ -49,6 +50,7 @@ final class ServiceClientProcess extends TableClientProcess {
         this.world = world;
         this.host = host;
         this.link = link;
+        releases = new AcceptedReleaseCheck(world);
         serviceClient = new ServiceClient(
                 ParticipantSettings.of("p" + number),
                 world.scenario().times().timeout(),
@@ -182,7 +184,8 @@ final class ServiceClientProcess extends TableClientProcess {
             RequestId id = new RequestId(
                     requested.request().session(), requested.request().number(), 0);
             if (!world.has(PlantedBug.LINE_END_FORGETS_CALLS) || sent.add(id)) {
-                changed.add(new ServiceCall.ExecuteCommand(carry.id(), bugged(requested)));
+                changed.add(
+                        releases.sent(new ServiceCall.ExecuteCommand(carry.id(), bugged(requested), carry.mayDefer())));
             }
         }
         return changed;
@@ -208,7 +211,7 @@ final class ServiceClientProcess extends TableClientProcess {
     void heard(SimServiceConnection connection, List<ServiceMessage> words) {
         if (connection == present) {
             trace.detail("process hears", number(), words);
-            serviceClient.onMessages(words, now());
+            serviceClient.onMessages(releases.heard(words), now());
             pump();
         }
     }

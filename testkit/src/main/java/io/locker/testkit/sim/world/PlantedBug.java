@@ -116,6 +116,10 @@ public enum PlantedBug {
     LATE_LINE_TAKES_SESSION,
     /** What was not answered on a line that ended is not said again. */
     LINE_END_FORGETS_CALLS,
+    /** A release that the service has accepted ahead of its answer is never sent again. */
+    ACCEPTED_RELEASE_FORGOTTEN,
+    /** A service accepts a release without looking whether its hold is still there. */
+    RELEASE_ACCEPTED_BLINDLY,
     /** A claim over several locks is sent as a claim on one. */
     TOGETHER_APART,
     /** Callers do not say who they are, so that nobody can see that they wait for each other. */

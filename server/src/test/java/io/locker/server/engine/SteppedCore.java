@@ -1,0 +1,84 @@
+package io.locker.server.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.replica.LogEntryCodec;
+import io.locker.service.ServiceCall;
+import io.locker.service.ServiceMessage;
+import io.locker.statemachine.Command;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The core of a node, with a log and a clock that the test holds. */
+abstract class SteppedCore {
+    static final long SECOND = 1_000_000_000L;
+
+    final ServerCore core = new ServerCore("n1", "n1/1/2", ServerLimits.defaults());
+    final ArrayDeque<AppendBatch> appended = new ArrayDeque<>();
+    long now = 5 * SECOND;
+    private long index;
+    private long ids;
+
+    /** Hands out the entries that the core wants to append; they are not applied yet. */
+    int append() {
+        int count = 0;
+        for (AppendBatch batch = core.next(now); batch != null; batch = core.next(now)) {
+            appended.add(batch);
+            count++;
+        }
+        return count;
+    }
+
+    void applyNext() {
+        index++;
+        core.apply(index, ServerLogEntry.decode(ServerLogEntry.encode(appended.remove(), "n1/1/2")), now);
+    }
+
+    void run() {
+        append();
+        while (!appended.isEmpty()) {
+            applyNext();
+            append();
+        }
+    }
+
+    void lead(long term) {
+        core.leads(term, now, 1_000_000);
+        run();
+    }
+
+    long say(ClientConnectionState connection, Command command) {
+        return say(connection, command, false);
+    }
+
+    long say(ClientConnectionState connection, Command command, boolean mayDefer) {
+        ids++;
+        boolean beats = command instanceof Command.Heartbeat;
+        core.receive(
+                new ClientCall(
+                        connection,
+                        new ServiceCall.ExecuteCommand(ids, command, mayDefer),
+                        beats ? "" : LogEntryCodec.line(command)),
+                now);
+        return ids;
+    }
+
+    void confirm() {
+        long question = core.beginQuorumCheck();
+        assertThat(question).isNotZero();
+        core.confirmed(question, true, now);
+    }
+
+    static List<ServiceMessage> heard(ClientConnectionState connection) {
+        return new ArrayList<>(connection.takeOutgoing());
+    }
+
+    ClientConnectionState lineWith(String session, long leaseSeconds) {
+        ClientConnectionState connection = core.open();
+        say(connection, new Command.OpenSession(session, "tests", leaseSeconds * 1_000_000));
+        run();
+        heard(connection);
+        return connection;
+    }
+}
