@@ -14,11 +14,14 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.NamedBeanHolder;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
+import org.springframework.util.ClassUtils;
 
 /** Opens the client where the properties say. It never guesses: a new dependency must not move the locks. */
 record LockerFactory(LockerProperties properties, LockerOptions options, ConfigurableListableBeanFactory beans) {
     static final String BEAN_NAME = "locker";
     private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final boolean HAS_SPRING_JDBC = ClassUtils.isPresent(
+            "org.springframework.jdbc.datasource.DelegatingDataSource", LockerFactory.class.getClassLoader());
 
     Locker open() {
         String at = Objects.requireNonNullElse(properties.at(), "");
@@ -77,8 +80,9 @@ record LockerFactory(LockerProperties properties, LockerOptions options, Configu
         }
         NamedBeanHolder<DataSource> pool = beans.resolveNamedBean(DataSource.class);
         beans.registerDependentBean(pool.getBeanName(), BEAN_NAME); // the client needs the pool to release its locks
+        DataSource source =
+                HAS_SPRING_JDBC ? ContextFreeDataSource.ifRouting(pool.getBeanInstance()) : pool.getBeanInstance();
         return Locker.using(
-                PostgresOptions.defaults().withSchema(namespace).open(pool.getBeanInstance(), options.requestTimeout()),
-                options);
+                PostgresOptions.defaults().withSchema(namespace).open(source, options.requestTimeout()), options);
     }
 }
