@@ -2,12 +2,15 @@ package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
@@ -94,6 +97,19 @@ final class KafkaRangeReader implements AutoCloseable {
             }
             return true;
         });
+    }
+
+    /** The record at an offset before the end; empty if it was deleted. */
+    Optional<ConsumerRecord<byte[], byte[]>> at(long offset) {
+        List<ConsumerRecord<byte[], byte[]>> found = new ArrayList<>();
+        try {
+            read(offset, offset + 1, found::add);
+        } catch (BackendUnavailableException e) {
+            if (!(e.getCause() instanceof OffsetOutOfRangeException)) {
+                throw e;
+            }
+        }
+        return found.stream().findFirst();
     }
 
     private Duration left() {

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.kafka.KafkaRecordFormat.Kind;
 import io.locker.kafka.KafkaRecordFormat.Origin;
+import io.locker.replica.Replica;
 import io.locker.spi.LogBackend.Snapshot;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,6 +14,7 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,10 +35,17 @@ import org.jspecify.annotations.Nullable;
  * <p>A snapshot is packed and cut into chunks, which several clients may write at once; a head that is written last
  * says that all of them are there, and where. So the newest is found from the end, and half a snapshot is none. Older
  * ones, and the entries before them, are deleted when they are {@code keep} older than the newest.
+ *
+ * <p>Kafka can lose the last entries of the log and keep a snapshot of them. Such a snapshot counts as none.
  */
 final class KafkaSnapshots {
     private static final System.Logger LOG = System.getLogger(KafkaSnapshots.class.getName());
     private static final int CHUNK_BYTES = 512 * 1024;
+
+    /** How the snapshots begin that {@link Replica#wasTakenAt} can judge, by their first line. */
+    private static final String KNOWN_FORMAT = "locker-snapshot 1 ";
+
+    private static final int FIRST_LINE_BYTES = 256;
 
     private final KafkaClientFactory clients;
     private final KafkaAppender appender;
@@ -143,7 +152,7 @@ final class KafkaSnapshots {
      * What there is.
      *
      * @param begin the first offset that the log has
-     * @param newest the head of the newest complete snapshot whose next entries the log still has
+     * @param newest the head of the newest complete snapshot whose last and next entries the log still has
      */
     record AvailableSnapshots(long begin, Optional<SnapshotHeader> newest) {}
 
@@ -158,10 +167,39 @@ final class KafkaSnapshots {
             long logBegin = reader.begin(log);
             SnapshotHeaderSearch heads = new SnapshotHeaderSearch(reader, topic);
             SnapshotHeader head = heads.before(reader.end());
-            while (head != null && (head.index - 1 < logBegin || head.index > index)) {
+            while (head != null
+                    && (head.index - 1 < logBegin || head.index > index || lastEntry(head, reader) == LastEntry.LOST)) {
                 head = heads.before(head.offset);
             }
             return new AvailableSnapshots(logBegin, Optional.ofNullable(head));
+        }
+    }
+
+    /** What became of the entry at which a snapshot was taken. */
+    private enum LastEntry {
+        IN_LOG,
+        /** The log ends before it, or has another record in its place. */
+        LOST,
+        /** Another client has just deleted it, or the snapshot. */
+        TRIMMED
+    }
+
+    private LastEntry lastEntry(SnapshotHeader head, KafkaRangeReader chunks) {
+        try (KafkaRangeReader entries = new KafkaRangeReader(clients, log)) {
+            if (head.index > entries.end()) {
+                return LastEntry.LOST;
+            }
+            Optional<ConsumerRecord<byte[], byte[]>> entry = entries.at(head.index - 1);
+            chunks.renewDeadline();
+            Optional<ConsumerRecord<byte[], byte[]>> chunk = chunks.at(head.first);
+            if (entry.isEmpty() || chunk.isEmpty()) {
+                return LastEntry.TRIMMED;
+            }
+            String start = unpack(chunk.get().value(), FIRST_LINE_BYTES);
+            // A snapshot of a later version is not passed over: it has to stop whoever loads it.
+            boolean replaced = start.startsWith(KNOWN_FORMAT)
+                    && !Replica.wasTakenAt(new Snapshot(head.index, start), KafkaRecordFormat.entry(entry.get()));
+            return replaced ? LastEntry.LOST : LastEntry.IN_LOG;
         }
     }
 
@@ -198,7 +236,9 @@ final class KafkaSnapshots {
             }
             throw e;
         }
-        return found[0] < head.chunks ? Optional.empty() : Optional.of(new Snapshot(head.index, unpack(packed)));
+        return found[0] < head.chunks
+                ? Optional.empty()
+                : Optional.of(new Snapshot(head.index, unpack(packed.toByteArray(), Integer.MAX_VALUE)));
     }
 
     private static byte[] pack(String text) {
@@ -211,9 +251,9 @@ final class KafkaSnapshots {
         return packed.toByteArray();
     }
 
-    private static String unpack(ByteArrayOutputStream packed) {
-        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(packed.toByteArray()))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    private static String unpack(byte[] packed, int maxBytes) {
+        try (GZIPInputStream in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
+            return new String(in.readNBytes(maxBytes), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -250,13 +290,17 @@ final class KafkaSnapshots {
         try (KafkaRangeReader reader = new KafkaRangeReader(clients, topicPartition)) {
             long keepMillis = address.shape().keep().toMillis();
             long until = keepMillis == 0 ? newest.offset + 1 : reader.firstSince(newest.millis - keepMillis);
-            SnapshotHeader oldest = null;
+            List<SnapshotHeader> oldEnough = new ArrayList<>();
             SnapshotHeaderSearch heads = new SnapshotHeaderSearch(reader, topic);
             for (SnapshotHeader head = heads.before(until); head != null; head = heads.before(head.offset)) {
-                boolean usable = head.index - 1 >= logBegin;
-                oldest = usable && (oldest == null || head.index > oldest.index) ? head : oldest;
+                oldEnough.add(head);
                 reader.renewDeadline(); // a backlog that never fits into one timeout would only grow
             }
+            SnapshotHeader oldest = oldEnough.stream()
+                    .sorted(Comparator.comparingLong(SnapshotHeader::index).reversed())
+                    .filter(head -> head.index - 1 >= logBegin && lastEntry(head, reader) == LastEntry.IN_LOG)
+                    .findFirst()
+                    .orElse(null);
             if (oldest != null && (oldest.first > reader.begin() || oldest.index - 1 > logBegin)) {
                 delete(topicPartition, oldest.first);
                 delete(log, oldest.index - 1);
