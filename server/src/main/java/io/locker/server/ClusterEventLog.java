@@ -59,7 +59,7 @@ final class ClusterEventLog {
         if (members.size() > 1 && foundsAlone) {
             out.accept(
                     Level.WARNING,
-                    "This node's --nodes names only itself, so it would begin a second cluster if it lost its disk."
+                    "This node's --nodes names only itself, so it could begin a second cluster if it lost its disk."
                             + " Restart it with all nodes in --nodes.");
         }
         if (members.size() > 1 && members.stream().anyMatch(member -> member.startsWith("["))) {

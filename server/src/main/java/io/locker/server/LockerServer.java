@@ -102,7 +102,7 @@ public final class LockerServer implements AutoCloseable {
         RaftSettings raft = raft(config);
         return new ServerEngine(
                 new EngineSettings(name, config.self().toString(), config.limits(), HAND_OVER),
-                machine -> RaftReplicatedLog.open(raft, protection.peers(), machine, metrics),
+                machine -> RaftReplicatedLog.open(raft, protection.peers(), machine, metrics, TimeSource.system()),
                 TimeSource.system(),
                 LockerServer::timeOfDay);
     }

@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
  *   <li><b>Else it is a new member</b>, with a number of its own, as soon as somebody leads without it.
  * </ol>
  *
+ * <p>A node that knows no others may have had some. Once one of them has called it, only the third rule is left.
+ *
  * <p>A machine without clock and network.
  */
 final class BootstrapDecision {
@@ -29,7 +31,7 @@ final class BootstrapDecision {
     private final Set<String> nodes;
     private final boolean founds;
     private Map<String, Integer> seen = Map.of();
-    private String waitsFor = "The other nodes were not asked yet.";
+    private String waitsFor;
 
     /**
      * What was decided.
@@ -50,6 +52,9 @@ final class BootstrapDecision {
         this.self = self;
         this.nodes = new TreeSet<>(nodes);
         this.founds = founds;
+        waitsFor = nodes.equals(List.of(self.node()))
+                ? "The data directory is empty, and the node listens whether a cluster calls it as a member."
+                : "The other nodes were not asked yet.";
     }
 
     /** Returns who has to be asked. */
@@ -75,6 +80,21 @@ final class BootstrapDecision {
                 .filter(node -> node.part() != PeerDiscoveryResponse.Activity.EMPTY)
                 .toList();
         return founds ? ofFounder(round, present) : ofJoining(round, present);
+    }
+
+    /**
+     * Takes the answer of a node that has called this one as a member, and that its settings do not name.
+     *
+     * @param round what the caller said, as for {@link #evaluateRound}
+     * @return as whom the node takes part; empty if that is still open
+     */
+    Optional<Role> evaluateCaller(String caller, Map<String, Optional<PeerDiscoveryResponse>> round) {
+        waitsFor = round.containsValue(Optional.<PeerDiscoveryResponse>empty())
+                ? "Nodes of an earlier version have to be upgraded before. nodes=" + caller
+                : "The data directory is empty, and a cluster calls this node as a member: a majority without this"
+                        + " node has to lead. caller=" + caller;
+        return leader(round.values().stream().flatMap(Optional::stream).toList())
+                .map(leader -> new Role(self.newcomer(), leader.group()));
     }
 
     private Optional<Role> ofFounder(

@@ -1,17 +1,30 @@
 package io.locker.server.raft;
 
 import io.locker.server.log.LogException;
+import io.locker.server.tls.ListenRules;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The way of a node into the log, on a thread of its own: asks the others until it is known as whom it takes part, and
  * then, if it is a new member, tells them until it counts as one.
+ *
+ * <p>A node that would found a log alone knows no others. If it lost its disk after its cluster had grown, that cluster
+ * still calls it, so it listens first, and deals with the latest caller.
  */
 final class ClusterJoin implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterJoin.class.getName());
+    /**
+     * With the usual election timeout a leader calls at least every 250 ms, and a node without a leader every 625 ms.
+     * It does not grow with that timeout, because a node is to be ready within three seconds.
+     */
+    private static final Duration LISTENING = Duration.ofMillis(900);
+
     private static final long PAUSE = 100_000_000L;
     private static final int LONGER = 10;
     private static final String NOT_TAKEN_IN =
@@ -20,6 +33,10 @@ final class ClusterJoin implements AutoCloseable {
     private final JoiningNode inside;
     private final PeerStatusClient questions;
     private final List<String> others;
+    private final boolean foundsAlone;
+    private final boolean listensFirst;
+    private final CompletableFuture<Void> calledOrClosed = new CompletableFuture<>();
+    private volatile @Nullable String caller;
     private volatile String waitsFor = "";
     private int times;
     private volatile boolean closed;
@@ -43,24 +60,44 @@ final class ClusterJoin implements AutoCloseable {
         void failed(LogException why);
     }
 
-    ClusterJoin(JoiningNode inside, PeerStatusClient questions, List<String> others) {
+    ClusterJoin(JoiningNode inside, PeerStatusClient questions, RaftSettings settings) {
         this.inside = inside;
         this.questions = questions;
-        this.others = others;
+        others = settings.group().nodes().stream()
+                .filter(node -> !node.equals(settings.address()))
+                .toList();
+        foundsAlone = settings.group().founds() && others.isEmpty();
+        listensFirst = foundsAlone
+                && !ListenRules.isLoopback(
+                        RaftReplicatedLog.peer(settings.address()).getIp());
+    }
+
+    /** Whether the node listens before it founds a log: it is alone, and other machines can call it by its name. */
+    boolean listensFirst() {
+        return listensFirst;
+    }
+
+    /** Another node has called this one as a member. */
+    void calledBy(String node) {
+        if (foundsAlone) {
+            caller = node;
+            calledOrClosed.complete(null);
+        }
     }
 
     /**
      * Begins.
      *
      * @param role decides as whom the node takes part; null if it does already
+     * @param time the clock by which it listens
      */
-    void start(@Nullable BootstrapDecision role) {
+    void start(@Nullable BootstrapDecision role, TimeSource time) {
         waitsFor = role == null ? "" : role.waitsFor();
         Thread thread = new Thread(
                 () -> {
                     try {
                         if (role != null) {
-                            decide(role);
+                            decide(role, time);
                             waitsFor = inside.isOutside() ? NOT_TAKEN_IN : "";
                         }
                         apply();
@@ -75,9 +112,15 @@ final class ClusterJoin implements AutoCloseable {
         thread.start();
     }
 
-    private void decide(BootstrapDecision role) {
+    private void decide(BootstrapDecision role, TimeSource time) {
+        if (listensFirst) {
+            boolean unused = time.await(time.nanos() + LISTENING.toNanos(), calledOrClosed);
+        }
         while (!closed) {
-            Optional<BootstrapDecision.Role> decided = role.evaluateRound(questions.askAll(others, inside.standing()));
+            String latest = caller;
+            Optional<BootstrapDecision.Role> decided = latest == null
+                    ? role.evaluateRound(questions.askAll(others, inside.standing()))
+                    : role.evaluateCaller(latest, questions.askAll(List.of(latest), inside.standing()));
             if (decided.isPresent()) {
                 inside.begin(decided.get());
                 return;
@@ -89,7 +132,8 @@ final class ClusterJoin implements AutoCloseable {
 
     private void apply() {
         while (!closed && inside.isOutside()) {
-            var unused = questions.askAll(others, inside.standing());
+            String latest = caller;
+            var unused = questions.askAll(latest == null ? others : List.of(latest), inside.standing());
             pause(LONGER);
             if (inside.isOutside() && !inside.isVoter()) {
                 say(NOT_TAKEN_IN, 2);
@@ -123,5 +167,6 @@ final class ClusterJoin implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        calledOrClosed.complete(null);
     }
 }

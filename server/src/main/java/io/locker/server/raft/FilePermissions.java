@@ -20,8 +20,10 @@ final class FilePermissions {
     private static final System.Logger LOG = System.getLogger(FilePermissions.class.getName());
     private static final Set<PosixFilePermission> DIRECTORY = PosixFilePermissions.fromString("rwx------");
     private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
-    private static final Pattern OURS = Pattern.compile(
-            "lost\\+found|log|vote|snapshot|lock|(format|identity)(\\.new)?|restoring|" + RaftFilesCheck.NO_LOG);
+    private static final Pattern OURS =
+            Pattern.compile("lost\\+found|log|vote|snapshot|lock|(format|identity)(\\.new)?|restoring|"
+                    + String.join(
+                            "|", RaftFilesCheck.NO_LOG, SecondClusterGuard.ALONE, SecondClusterGuard.SECOND_CLUSTER));
     private static final List<String> PARTS = List.of("log", "vote", "snapshot");
 
     private FilePermissions() {}

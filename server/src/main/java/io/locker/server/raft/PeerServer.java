@@ -12,6 +12,7 @@ import io.locker.server.log.LogException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -25,9 +26,13 @@ final class PeerServer extends BoltRpcServer {
     private static final long PAUSE = 100_000_000L;
 
     private final List<AppendEntriesRequestProcessor> takers = new ArrayList<>();
+    private final PeerId self;
+    private final Predicate<String> admits;
 
-    PeerServer(com.alipay.remoting.rpc.RpcServer server) {
+    PeerServer(com.alipay.remoting.rpc.RpcServer server, PeerId self, Predicate<String> admits) {
         super(server);
+        this.self = self;
+        this.admits = admits;
     }
 
     /**
@@ -35,14 +40,20 @@ final class PeerServer extends BoltRpcServer {
      *
      * @param at the name or number at which others are listened to
      * @param answer what this node says of itself to another one that says how it stands
+     * @param admits takes the name of a node that calls this one as a member; false refuses the call
      * @throws LogException if the port cannot be opened
      */
     static PeerServer open(
-            PeerId self, String at, TlsNodeOptions options, UnaryOperator<PeerDiscoveryResponse> answer) {
+            PeerId self,
+            String at,
+            TlsNodeOptions options,
+            UnaryOperator<PeerDiscoveryResponse> answer,
+            Predicate<String> admits) {
         RuntimeException last = null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             // What the factory makes listens at every address of the machine.
-            PeerServer server = new PeerServer(new com.alipay.remoting.rpc.RpcServer(at, self.getPort(), true));
+            PeerServer server =
+                    new PeerServer(new com.alipay.remoting.rpc.RpcServer(at, self.getPort(), true), self, admits);
             options.tls().ifPresent(tls -> {
                 var unused =
                         server.getServer().option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, PeerTls.in(tls));
@@ -67,7 +78,8 @@ final class PeerServer extends BoltRpcServer {
     @SuppressWarnings("rawtypes") // as the engine has it
     public void registerProcessor(RpcProcessor processor) {
         if (!(processor instanceof GetPeersRequestProcessor)) {
-            super.registerProcessor(processor);
+            RpcProcessor<?> engine = processor;
+            super.registerProcessor(new PeerCallFilter<>(engine, self, admits));
         }
     }
 

@@ -4,24 +4,21 @@ import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
-import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
-import com.alipay.sofa.jraft.option.RaftOptions;
-import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.server.log.LogStatus;
 import io.locker.server.log.ReplicatedLog;
 import io.locker.server.tls.ReloadingTls;
+import io.locker.spi.TimeSource;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,13 +35,6 @@ import org.jspecify.annotations.Nullable;
  * data directory is empty takes part only once it knows that it forgets nothing, see {@link BootstrapDecision}.
  */
 public final class RaftReplicatedLog implements ReplicatedLog {
-    /**
-     * Nodes look whether there is a leader at intervals of the election timeout and a random part of this share of it,
-     * so that they do not stand at the same moment. The greater the share, the later a leader's death is seen.
-     */
-    private static final int ELECTION_SPREAD = 4;
-
-    private static final int NO_TIMED_SNAPSHOTS = 0;
     private static final int CONFIRM_SECONDS = 2;
 
     private final RaftSettings settings;
@@ -56,6 +46,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private final PeerStatusClient questions;
     private final MembershipChanges members;
     private final ClusterJoin entrance;
+    private final SecondClusterGuard guard;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ReentrantLock changing = new ReentrantLock();
     private volatile @Nullable RaftGroupService service;
@@ -71,24 +62,29 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         this.settings = settings;
         this.tls = tls;
         this.directory = directory;
-        adapter = new RaftStateMachine(machine);
+        guard = new SecondClusterGuard(settings.directory(), new JoiningRaftLog());
+        adapter = new RaftStateMachine(machine, guard::membersCommitted);
         questions = new PeerStatusClient(tls);
         members = new MembershipChanges(this::node, this::standing, questions);
+        entrance = new ClusterJoin(new JoiningRaftLog(), questions, settings);
+        port = PeerServer.open(
+                peer(settings.address()), settings.listen(), new TlsNodeOptions(tls), this::answer, this::admits);
+    }
+
+    private void start(TimeSource time) {
         BootstrapDecision role = new BootstrapDecision(
                 directory.identity(), settings.group().nodes(), settings.group().founds());
-        entrance = new ClusterJoin(new JoiningRaftLog(), questions, role.others());
-        port = PeerServer.open(peer(settings.address()), settings.listen(), new TlsNodeOptions(tls), this::answer);
         boolean begun = false;
         try {
             boolean decided = !directory.isOpen();
-            if (!decided && role.others().isEmpty()) {
-                // Nobody else can know more.
+            if (!decided && role.others().isEmpty() && !entrance.listensFirst()) {
+                // There is nobody to ask, or to listen for.
                 begin(role.evaluateRound(Map.of()).or(() -> role.evaluateRound(Map.of())));
                 decided = true;
             } else if (decided) {
                 begin(Optional.empty());
             }
-            entrance.start(decided ? null : role);
+            entrance.start(decided ? null : role, time);
             begun = true;
         } finally {
             if (!begun) {
@@ -97,8 +93,13 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         }
     }
 
-    /** What the way into the log needs of it. */
-    private final class JoiningRaftLog implements ClusterJoin.JoiningNode {
+    /** What the way into the log and the guard need of it. */
+    private final class JoiningRaftLog implements ClusterJoin.JoiningNode, SecondClusterGuard.GuardedNode {
+        @Override
+        public CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String other, PeerDiscoveryResponse own) {
+            return questions.ask(other, own);
+        }
+
         @Override
         public PeerDiscoveryResponse standing() {
             return RaftReplicatedLog.this.standing();
@@ -135,6 +136,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         try {
             if (!closed.get()) {
                 String wanted = settings.group().name();
+                role.ifPresent(as -> guard.beginsAs(as.identity()));
                 role.ifPresent(as -> directory.assignTo(as.identity(), wanted.isEmpty() ? as.group() : wanted));
                 service = started();
                 var unused = ThreadPoolsFactory.runInThread(directory.group(), this::connectToPeers);
@@ -145,9 +147,9 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     private RaftGroupService started() {
-        NodeIdentity self = directory.identity();
+        NodeOptions options = RaftNodeOptions.of(settings, tls, directory, adapter, fsyncs);
         RaftGroupService fresh =
-                new RaftGroupService(directory.group(), self.peer(), filled(new TlsNodeOptions(tls), self), port);
+                new RaftGroupService(directory.group(), directory.identity().peer(), options, port);
         try {
             Node unused = fresh.start(false);
             directory.opened();
@@ -198,6 +200,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         return standing();
     }
 
+    private boolean admits(String caller) {
+        entrance.calledBy(caller);
+        return service != null && guard.admits(caller);
+    }
+
     /**
      * Connects with the other nodes. The first vote would do that else, and each moment that it takes is one in which
      * another node begins a vote of its own, so that neither is elected.
@@ -213,7 +220,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     /**
-     * Opens this node's part of a log. It takes part from now on, or, if its data directory is empty and there are
+     * Opens this node's part of a log. It takes part from now on, or, if its data directory is empty and there may be
      * other nodes, from when it knows that it has forgotten nothing; {@link #status()} says for what it waits.
      *
      * @param settings how to keep it
@@ -223,7 +230,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
      *     damaged, or the port for other nodes cannot be opened
      */
     public static RaftReplicatedLog open(RaftSettings settings, LogStateMachine machine) {
-        return open(settings, Optional.empty(), machine, FsyncListener.NONE);
+        return open(settings, Optional.empty(), machine, FsyncListener.NONE, TimeSource.system());
     }
 
     /**
@@ -233,16 +240,23 @@ public final class RaftReplicatedLog implements ReplicatedLog {
      * @param tls the certificates for other nodes; empty to talk with them in the open
      * @param machine what applies the log; called from now on, also before this returns
      * @param fsyncs is told of writes to the disk
+     * @param time the monotonic clock by which a node listens before it founds a log alone
      * @return the log
      * @throws LogException as there
      */
     public static RaftReplicatedLog open(
-            RaftSettings settings, Optional<ReloadingTls> tls, LogStateMachine machine, FsyncListener fsyncs) {
+            RaftSettings settings,
+            Optional<ReloadingTls> tls,
+            LogStateMachine machine,
+            FsyncListener fsyncs,
+            TimeSource time) {
         RocksSettings.apply();
         DataDirectory directory = DataDirectory.open(settings);
         try {
             TornRecordRepair.cutOff(Path.of(directory.part("log")));
-            return new RaftReplicatedLog(settings, tls, directory, machine, fsyncs);
+            RaftReplicatedLog log = new RaftReplicatedLog(settings, tls, directory, machine, fsyncs);
+            log.start(time);
+            return log;
         } catch (RuntimeException e) {
             directory.close();
             throw e;
@@ -274,41 +288,6 @@ public final class RaftReplicatedLog implements ReplicatedLog {
      */
     public static long read(Path directory, LogStateMachine machine) {
         return OfflineLogReader.read(directory, machine);
-    }
-
-    /** Returns who founded the log; of use while it has no entry. Directories of earlier versions do not say it. */
-    private Collection<String> founders(NodeIdentity self) {
-        boolean unsaid = self.number() == 0
-                && self.founders().isEmpty()
-                && settings.group().founds();
-        return unsaid ? settings.group().nodes() : self.founders().keySet();
-    }
-
-    private NodeOptions filled(NodeOptions options, NodeIdentity self) {
-        RaftOptions raft = new RaftOptions();
-        raft.setSync(true);
-        raft.setSyncMeta(true);
-        raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
-        raft.setOpenStatistics(false);
-        options.setRaftOptions(raft);
-        options.setFsm(adapter);
-        options.setServiceFactory(new ObservedStorageFactory(fsyncs));
-        options.setElectionTimeoutMs((int) settings.electionTimeout().toMillis());
-        raft.setMaxElectionDelayMs((int) settings.electionTimeout().toMillis() / ELECTION_SPREAD);
-        Configuration founders = new Configuration();
-        founders(self).forEach(founder -> founders.addPeer(peer(founder)));
-        options.setInitialConf(founders);
-        options.setLogUri(directory.part("log"));
-        options.setRaftMetaUri(directory.part("vote"));
-        options.setSnapshotUri(directory.part("snapshot"));
-        options.setSnapshotIntervalSecs(NO_TIMED_SNAPSHOTS);
-        options.setDisableCli(true);
-        // These wait for their moments; the engine's own timers look at the clock a thousand times a second.
-        options.setSharedElectionTimer(true);
-        options.setSharedVoteTimer(true);
-        options.setSharedStepDownTimer(true);
-        options.setSharedSnapshotTimer(true);
-        return options;
     }
 
     static PeerId peer(String address) {

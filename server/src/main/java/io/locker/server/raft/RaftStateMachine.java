@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** Hands what the engine tells on to the machine, and ends this node's part as soon as the machine throws anything. */
 final class RaftStateMachine extends StateMachineAdapter {
@@ -36,12 +37,14 @@ final class RaftStateMachine extends StateMachineAdapter {
     private static final int BUFFER = 1 << 16;
 
     private final LogStateMachine machine;
+    private final Consumer<List<String>> membersCommitted;
     private final AtomicBoolean stopped = new AtomicBoolean();
     private final AtomicLong term = new AtomicLong();
     private volatile List<String> members = List.of();
 
-    RaftStateMachine(LogStateMachine machine) {
+    RaftStateMachine(LogStateMachine machine, Consumer<List<String>> membersCommitted) {
         this.machine = machine;
+        this.membersCommitted = membersCommitted;
     }
 
     /** The machine is not called after this, but for a call that is under way. */
@@ -140,6 +143,7 @@ final class RaftStateMachine extends StateMachineAdapter {
     @Override
     public void onConfigurationCommitted(Configuration configuration) {
         members = configuration.listPeers().stream().map(PeerId::toString).toList();
+        tell(() -> membersCommitted.accept(members));
     }
 
     @Override

@@ -101,7 +101,7 @@ final class LostDiskTest {
         return !nodes.log(leader).transferTo(nodes.address(leader)).isCompletedExceptionally();
     }
 
-    private static void delete(Path directory) throws IOException {
+    static void delete(Path directory) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(each);

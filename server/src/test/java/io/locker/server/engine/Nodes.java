@@ -1,12 +1,14 @@
 package io.locker.server.engine;
 
 import io.locker.server.log.ReplicatedLog;
+import io.locker.server.raft.FsyncListener;
 import io.locker.server.raft.LeaderPin;
 import io.locker.server.raft.RaftReplicatedLog;
 import io.locker.server.raft.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.TestServers;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +25,7 @@ public final class Nodes implements AutoCloseable {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
     private final Path root;
+    private final String host;
     private final List<String> addresses = new ArrayList<>();
     private final Map<Integer, ServerEngine> running = new ConcurrentSkipListMap<>();
     private final LeaderPin pin = new LeaderPin();
@@ -38,10 +41,16 @@ public final class Nodes implements AutoCloseable {
      * @param all how many there are
      */
     public Nodes(Path root, int founders, int all) {
+        this(root, founders, all, "127.0.0.1");
+    }
+
+    /** Prepares nodes that have another name of the loopback. */
+    Nodes(Path root, int founders, int all, String host) {
         this.root = root;
+        this.host = host;
         this.founders = founders;
         for (int i = 0; i < all; i++) {
-            addresses.add("127.0.0.1:" + TestServers.freePort());
+            addresses.add(host + ":" + TestServers.freePort());
         }
     }
 
@@ -88,6 +97,11 @@ public final class Nodes implements AutoCloseable {
         return root.resolve("node-" + node);
     }
 
+    /** Deletes the data directory of a node that does not run. */
+    void loseDisk(int node) throws IOException {
+        LostDiskTest.delete(directory(node));
+    }
+
     /**
      * Starts a node.
      *
@@ -95,12 +109,17 @@ public final class Nodes implements AutoCloseable {
      * @return the node
      */
     public ServerEngine start(int node) {
+        return start(node, TimeSource.system());
+    }
+
+    /** Starts a node that listens by this clock before it founds a cluster alone. */
+    ServerEngine start(int node, TimeSource listening) {
         List<String> members = node < founders ? addresses.subList(0, founders) : List.of();
-        RaftSettings raft = new RaftSettings(directory(node), address(node), "127.0.0.1", members, ELECTION_TIMEOUT);
+        RaftSettings raft = new RaftSettings(directory(node), address(node), host, members, ELECTION_TIMEOUT);
         EngineSettings settings = new EngineSettings(address(node), address(node), limits, Duration.ofSeconds(2));
         ServerEngine server = new ServerEngine(
                 settings,
-                machine -> RaftReplicatedLog.open(raft, machine),
+                machine -> RaftReplicatedLog.open(raft, Optional.empty(), machine, FsyncListener.NONE, listening),
                 TimeSource.system(),
                 () -> (System.currentTimeMillis() + aheadMillis.get()) * 1_000);
         running.put(node, server);

@@ -88,6 +88,20 @@ final class BootstrapDecisionTest {
     }
 
     @Test
+    void aLoneFounderThatWasCalledWaitsForALeader() {
+        BootstrapDecision alone = new BootstrapDecision(new NodeIdentity(SELF, 30, 0, Map.of()), List.of(SELF), true);
+        assertThat(alone.evaluateCaller("a:1", Map.of())).isEmpty();
+        assertThat(alone.evaluateCaller("a:1", round(member("a:1", Activity.FOLLOWS, Map.of()))))
+                .isEmpty();
+        assertThat(alone.evaluateCaller("a:1", Map.of("a:1", Optional.empty()))).isEmpty();
+        assertThat(alone.waitsFor()).isEqualTo("Nodes of an earlier version have to be upgraded before. nodes=a:1");
+
+        Role role = alone.evaluateCaller("a:1", round(member("a:1", Activity.LEADS, Map.of())))
+                .orElseThrow();
+        assertThat(role.identity().peer().toString()).isEqualTo("c:1:30");
+    }
+
+    @Test
     void nodesWithOtherSettingsFoundNothingTogether() {
         Map<String, Optional<PeerDiscoveryResponse>> others =
                 round(empty("a:1", 10, NODES), empty("b:1", 20, List.of("b:1", SELF)));

@@ -52,7 +52,7 @@ final class PeerServerTest {
 
     @Test
     void staysUntilTheServerIsShutDown() throws IOException {
-        PeerServer server = new PeerServer(bolt);
+        PeerServer server = new PeerServer(bolt, RaftReplicatedLog.peer("127.0.0.1:" + port), caller -> true);
         connectAndLeave(server);
 
         assertThat(told).containsExactly("seen");

@@ -1,0 +1,80 @@
+package io.locker.server.raft;
+
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.rpc.RpcContext;
+import com.alipay.sofa.jraft.rpc.RpcProcessor;
+import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
+import com.alipay.sofa.jraft.rpc.RpcRequests.InstallSnapshotRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
+import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
+import com.alipay.sofa.jraft.util.RpcFactoryHelper;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands before one of the engine's processors, and sees who calls this node as a member: by its name, with any number
+ * and in any group. A refused caller gets the engine's answer for a member that is not there.
+ */
+final class PeerCallFilter<T> implements RpcProcessor<T> {
+    private final RpcProcessor<T> engine;
+    private final PeerId self;
+    private final Predicate<String> admits;
+
+    /** Makes a filter; {@code admits} takes the caller's name, and says whether the engine gets the request. */
+    PeerCallFilter(RpcProcessor<T> engine, PeerId self, Predicate<String> admits) {
+        this.engine = engine;
+        this.self = self;
+        this.admits = admits;
+    }
+
+    @Override
+    public void handleRequest(RpcContext context, T request) {
+        if (passes(request)) {
+            engine.handleRequest(context, request);
+        } else {
+            context.sendResponse(RpcFactoryHelper.responseFactory()
+                    .newResponse(ErrorResponse.getDefaultInstance(), RaftError.ENOENT, "This is not that member."));
+        }
+    }
+
+    private boolean passes(T request) {
+        if (request instanceof AppendEntriesRequest call) {
+            return passes(call.getServerId(), call.getPeerId());
+        } else if (request instanceof RequestVoteRequest call) {
+            return passes(call.getServerId(), call.getPeerId());
+        } else if (request instanceof InstallSnapshotRequest call) {
+            return passes(call.getServerId(), call.getPeerId());
+        } else if (request instanceof TimeoutNowRequest call) {
+            return passes(call.getServerId(), call.getPeerId());
+        }
+        return true;
+    }
+
+    /** The engine itself refuses what is unreadable, or meant for another node. */
+    private boolean passes(String from, String to) {
+        PeerId caller = new PeerId();
+        PeerId called = new PeerId();
+        return !caller.parse(from)
+                || !called.parse(to)
+                || !called.getEndpoint().equals(self.getEndpoint())
+                || admits.test(caller.getEndpoint().toString());
+    }
+
+    @Override
+    public String interest() {
+        return engine.interest();
+    }
+
+    @Override
+    public @Nullable Executor executor() {
+        return engine.executor();
+    }
+
+    @Override
+    public @Nullable ExecutorSelector executorSelector() {
+        return engine.executorSelector();
+    }
+}

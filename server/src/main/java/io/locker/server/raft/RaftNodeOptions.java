@@ -1,0 +1,63 @@
+package io.locker.server.raft;
+
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
+import io.locker.server.tls.ReloadingTls;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Turns a node's settings into the engine's options. */
+final class RaftNodeOptions {
+    /**
+     * Nodes look whether there is a leader at intervals of the election timeout and a random part of this share of it,
+     * so that they do not stand at the same moment. The greater the share, the later a leader's death is seen.
+     */
+    private static final int ELECTION_SPREAD = 4;
+
+    private static final int NO_TIMED_SNAPSHOTS = 0;
+
+    private RaftNodeOptions() {}
+
+    static NodeOptions of(
+            RaftSettings settings,
+            Optional<ReloadingTls> tls,
+            DataDirectory directory,
+            RaftStateMachine adapter,
+            FsyncListener fsyncs) {
+        NodeOptions options = new TlsNodeOptions(tls);
+        RaftOptions raft = new RaftOptions();
+        raft.setSync(true);
+        raft.setSyncMeta(true);
+        raft.setReadOnlyOptions(ReadOnlyOption.ReadOnlySafe);
+        raft.setOpenStatistics(false);
+        options.setRaftOptions(raft);
+        options.setFsm(adapter);
+        options.setServiceFactory(new ObservedStorageFactory(fsyncs));
+        options.setElectionTimeoutMs((int) settings.electionTimeout().toMillis());
+        raft.setMaxElectionDelayMs((int) settings.electionTimeout().toMillis() / ELECTION_SPREAD);
+        Configuration founders = new Configuration();
+        founders(settings, directory.identity()).forEach(founder -> founders.addPeer(RaftReplicatedLog.peer(founder)));
+        options.setInitialConf(founders);
+        options.setLogUri(directory.part("log"));
+        options.setRaftMetaUri(directory.part("vote"));
+        options.setSnapshotUri(directory.part("snapshot"));
+        options.setSnapshotIntervalSecs(NO_TIMED_SNAPSHOTS);
+        options.setDisableCli(true);
+        // These wait for their moments; the engine's own timers look at the clock a thousand times a second.
+        options.setSharedElectionTimer(true);
+        options.setSharedVoteTimer(true);
+        options.setSharedStepDownTimer(true);
+        options.setSharedSnapshotTimer(true);
+        return options;
+    }
+
+    /** Returns who founded the log; of use while it has no entry. Directories of earlier versions do not say it. */
+    private static Collection<String> founders(RaftSettings settings, NodeIdentity self) {
+        boolean unsaid = self.number() == 0
+                && self.founders().isEmpty()
+                && settings.group().founds();
+        return unsaid ? settings.group().nodes() : self.founders().keySet();
+    }
+}
