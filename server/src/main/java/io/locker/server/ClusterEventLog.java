@@ -54,19 +54,13 @@ final class ClusterEventLog {
         }
     }
 
-    /** Both settings work until a node loses its disk. To refuse them would stop a cluster that serves. */
+    /** The setting works until the node loses its disk. To refuse it would stop a cluster that serves. */
     private void warnOfSettings() {
         if (members.size() > 1 && foundsAlone) {
             out.accept(
                     Level.WARNING,
                     "This node's --nodes names only itself, so it could begin a second cluster if it lost its disk."
                             + " Restart it with all nodes in --nodes.");
-        }
-        if (members.size() > 1 && members.stream().anyMatch(member -> member.startsWith("["))) {
-            out.accept(
-                    Level.WARNING,
-                    "A node that is named by an IPv6 address cannot send a snapshot to one that lags or is new."
-                            + " Use host names.");
         }
     }
 

@@ -55,16 +55,8 @@ final class ClusterEventLogTest {
     @Test
     void aSingleFounderIsWarnedWhenTheClusterHasGrown() {
         assertThat(warnings(true, "a")).isEmpty();
+        assertThat(warnings(false, "a", "b")).isEmpty();
         assertThat(warnings(true, "a", "b")).singleElement().asString().contains("all nodes in --nodes");
-    }
-
-    @Test
-    void aClusterOfIpv6AddressesIsWarned() {
-        assertThat(warnings(false, "[::1]:1")).isEmpty();
-        assertThat(warnings(false, "[::1]:1", "[::1]:2"))
-                .singleElement()
-                .asString()
-                .contains("Use host names");
     }
 
     @Test

@@ -1,0 +1,54 @@
+package io.locker.server.raft;
+
+import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
+import com.alipay.sofa.jraft.rpc.RaftClientService;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
+import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
+import com.alipay.sofa.jraft.util.Endpoint;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * SOFAJRaft's storage of snapshots, which can also fetch one from a node that is named by an IPv6 address. The engine
+ * splits {@code remote://host:port/reader} at the first colon of the host. So it gets a host without colons, and a
+ * client that goes to the real one.
+ */
+final class Ipv6SnapshotStorage extends LocalSnapshotStorage {
+    private static final Pattern IPV6_SOURCE = Pattern.compile("remote://(\\[[^\\]]+\\])(:.*)");
+
+    Ipv6SnapshotStorage(NodeOptions options) {
+        super(options.getSnapshotUri(), options.getSnapshotTempUri(), options.getRaftOptions());
+    }
+
+    /** The engine makes the options anew for each copy. */
+    @Override
+    public @Nullable SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions options) {
+        Matcher source = IPV6_SOURCE.matcher(uri);
+        if (!source.matches()) {
+            return super.startToCopyFrom(uri, options);
+        }
+        String host = source.group(1);
+        options.setRaftClientService(redirected(options.getRaftClientService(), host));
+        return super.startToCopyFrom("remote://" + host.replace(':', '-') + source.group(2), options);
+    }
+
+    private static RaftClientService redirected(RaftClientService client, String host) {
+        InvocationHandler toHost = (proxy, method, arguments) -> {
+            if (arguments != null && arguments[0] instanceof Endpoint named) {
+                arguments[0] = new Endpoint(host, named.getPort());
+            }
+            try {
+                return method.invoke(client, arguments);
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        };
+        Class<RaftClientService> type = RaftClientService.class;
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, toHost));
+    }
+}
