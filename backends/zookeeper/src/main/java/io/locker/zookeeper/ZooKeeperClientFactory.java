@@ -4,14 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.time.Duration;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.client.HostProvider;
-import org.apache.zookeeper.client.StaticHostProvider;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -23,17 +20,14 @@ final class ZooKeeperClientFactory {
     private ZooKeeperClientFactory() {}
 
     /** Returns a client that connects in the background. */
-    static ZooKeeper create(ZooKeeperAddress address, Watcher stateWatcher) {
-        HostProvider servers = new QuickRetryHostProvider(new StaticHostProvider(address.servers().stream()
-                .map(server -> InetSocketAddress.createUnresolved(server.host(), server.port()))
-                .toList()));
+    static ZooKeeper create(ZooKeeperAddress address, Duration requestTimeout, Watcher stateWatcher) {
         try {
             ZooKeeper client = new ZooKeeper(
                     address.connectString(),
                     address.sessionTimeoutMillis(),
                     stateWatcher,
                     false,
-                    servers,
+                    new QuickRetryHostProvider(address, requestTimeout),
                     config(address));
             String digest = address.login().digest();
             if (digest != null) {
@@ -75,35 +69,5 @@ final class ZooKeeperClientFactory {
         }
         config.setProperty(store + ".location", file.toString());
         config.setProperty(store + ".type", "PEM");
-    }
-
-    /** Shortens the second that the client rests after each round of servers, which is much of a short lease. */
-    private record QuickRetryHostProvider(HostProvider servers) implements HostProvider {
-        private static final long REST_MILLIS = 50;
-        private static final int HANDSHAKES_PER_TIMEOUT = 3;
-
-        /**
-         * The client waits for a handshake for the session timeout divided by this. A server that is just starting may
-         * leave one unanswered, and with one server that would cost the whole session.
-         */
-        @Override
-        public int size() {
-            return Math.max(HANDSHAKES_PER_TIMEOUT, servers.size());
-        }
-
-        @Override
-        public InetSocketAddress next(long spinDelay) {
-            return servers.next(Math.min(spinDelay, REST_MILLIS));
-        }
-
-        @Override
-        public void onConnected() {
-            servers.onConnected();
-        }
-
-        @Override
-        public boolean updateServerList(Collection<InetSocketAddress> addresses, InetSocketAddress current) {
-            return servers.updateServerList(addresses, current);
-        }
     }
 }

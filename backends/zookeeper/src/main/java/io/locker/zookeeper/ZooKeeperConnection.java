@@ -94,7 +94,7 @@ final class ZooKeeperConnection implements AutoCloseable {
             }
             if (handle == null) {
                 StateWatcher state = new StateWatcher();
-                handle = new Handle(ZooKeeperClientFactory.create(address, state), state);
+                handle = new Handle(ZooKeeperClientFactory.create(address, timeout, state), state);
             }
             return handle;
         } finally {

@@ -172,6 +172,27 @@ final class ZooKeeperBackendTest {
     }
 
     @Test
+    void aSilentMemberIsPassedOverHoweverLongTheSessionTimeout() throws Exception {
+        int healthy = TestServers.shared(ZooKeeperLaunchConfig.PLAIN).port();
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                FaultProxy one = new FaultProxy(silent.getLocalPort());
+                FaultProxy other = new FaultProxy(silent.getLocalPort())) {
+            String address = "zookeeper://127.0.0.1:" + one.port() + ",127.0.0.1:" + other.port() + place.path()
+                    + "?sessionTimeout=600000";
+            Future<StoreBackend> opening =
+                    CompletableFuture.supplyAsync(() -> ZooKeeperTestStore.open(address, ZooKeeperTestStore.TIMEOUT));
+            Socket unanswered = silent.accept();
+            // The client shuffles the members, so the silent one is whichever it tried first.
+            (one.connections() == 0 ? one : other).leadTo(healthy);
+
+            try (unanswered;
+                    StoreBackend opened = Await.get(opening, LONG)) {
+                assertThat(opened.read(NAME).isEmpty()).isTrue();
+            }
+        }
+    }
+
+    @Test
     void aServerThatIsNotThereIsToldAtTheOpening() {
         String nobody = "zookeeper://127.0.0.1:" + TestServers.freePort();
 
