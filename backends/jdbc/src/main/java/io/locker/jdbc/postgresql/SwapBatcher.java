@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Gathers the swaps of threads that would wait for a connection, so that they share a round trip and a commit.
  *
  * <p>While few swaps are under way, a new one goes at once. Otherwise it queues, and the first in the queue sends the
- * whole queue on its own thread. Releases that need no flush have a queue of their own, and go while the others wait
- * for the disk. A swap that its batch did not carry out goes again alone, so a lock that blocks or fails concerns only
- * its own caller. An interrupt ends no call; the thread finds it pending afterwards.
+ * whole queue, as it is when that caller wakes up, on its own thread. Releases that need no flush have a queue of their
+ * own, and go while the others wait for the disk. A swap that its batch did not carry out goes again alone, so a lock
+ * that blocks or fails concerns only its own caller. An interrupt ends no call; the thread finds it pending afterwards.
  */
 final class SwapBatcher {
     /** Each swap takes an advisory lock, and this is PostgreSQL's usual {@code max_locks_per_transaction}. */
@@ -55,7 +54,9 @@ final class SwapBatcher {
     private final ReentrantLock guard = new ReentrantLock();
     private final Lane flushed = new Lane();
     private final Lane unflushed = new Lane();
-    private final AtomicInteger callers = new AtomicInteger();
+
+    /** How many callers have their answer and have not woken up yet. */
+    private int waking;
 
     /**
      * Makes a batcher.
@@ -73,18 +74,13 @@ final class SwapBatcher {
     SwapResult swap(SwapRequest request) {
         Caller own = new Caller(request);
         Lane lane = request.flush() ? flushed : unflushed;
-        callers.incrementAndGet();
-        try {
-            guarded(() -> {
-                lane.queue.add(own);
-                startIfRoom(lane);
-            });
-            awaitSignal(lane, own);
-            if (!own.batchToSend.isEmpty()) {
-                send(lane, own.batchToSend);
-            }
-        } finally {
-            callers.decrementAndGet();
+        guarded(() -> {
+            lane.queue.add(own);
+            callSenderIfRoom(lane);
+        });
+        List<Caller> batch = awaitTurn(lane, own);
+        if (!batch.isEmpty()) {
+            send(lane, batch);
         }
         if (own.failure != null) {
             throw own.failure;
@@ -92,35 +88,62 @@ final class SwapBatcher {
         return own.result != null ? own.result : sender.sendAlone(request);
     }
 
-    private void awaitSignal(Lane lane, Caller own) {
+    /** Returns the batch that this caller has to send; none once another one has sent its swap. */
+    private List<Caller> awaitTurn(Lane lane, Caller own) {
         boolean interrupted = false;
-        while (own.signal.getCount() > 0) {
-            try {
-                if (!own.signal.await(longestWait, TimeUnit.NANOSECONDS)) {
+        try {
+            while (true) {
+                try {
+                    if (own.signal.await(longestWait, TimeUnit.NANOSECONDS)) {
+                        return onSignal(lane, own);
+                    }
                     guarded(() -> {
-                        while (lane.queue.contains(own)) {
-                            startBatch(lane);
+                        if (lane.queue.contains(own)) {
+                            lane.queue.element().signal.countDown();
                         }
                     });
+                } catch (InterruptedException e) {
+                    interrupted = true;
                 }
-            } catch (InterruptedException e) {
-                interrupted = true;
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
             }
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
+    }
+
+    private List<Caller> onSignal(Lane lane, Caller own) {
+        guard.lock();
+        try {
+            List<Caller> batch = List.of();
+            if (own.equals(lane.queue.peek())) {
+                batch = takeBatch(lane);
+            } else {
+                waking--;
+            }
+            callSenderIfRoom(flushed);
+            callSenderIfRoom(unflushed);
+            return batch;
+        } finally {
+            guard.unlock();
         }
     }
 
-    /** In a crowd, one large batch at a time does more than several small ones beside each other. */
-    private void startIfRoom(Lane lane) {
-        int room = callers.get() > 2 * parallelism ? 1 : parallelism;
-        while (!lane.queue.isEmpty() && (lane.underWay < room || lane.queue.size() >= LARGEST_BATCH)) {
-            startBatch(lane);
+    /**
+     * In a crowd, one large batch at a time does more than several small ones beside each other. Callers that are just
+     * waking up have their next swap at once, and the first of them would travel alone while the others queue.
+     */
+    private void callSenderIfRoom(Lane lane) {
+        int callers = flushed.callers() + unflushed.callers() + waking;
+        int room = callers > 2 * parallelism ? 1 : parallelism;
+        boolean hasRoom = lane.underWay < room && waking == 0;
+        if (!lane.queue.isEmpty() && (hasRoom || lane.queue.size() >= LARGEST_BATCH)) {
+            lane.queue.element().signal.countDown();
         }
     }
 
-    private static void startBatch(Lane lane) {
+    private static List<Caller> takeBatch(Lane lane) {
         Deque<Caller> queue = lane.queue;
         List<Caller> batch = new ArrayList<>();
         Set<LockName> names = new HashSet<>();
@@ -130,8 +153,7 @@ final class SwapBatcher {
             batch.add(queue.remove());
         }
         lane.underWay += batch.size();
-        batch.get(0).batchToSend = batch;
-        batch.get(0).signal.countDown();
+        return batch;
     }
 
     private void send(Lane lane, List<Caller> batch) {
@@ -146,7 +168,8 @@ final class SwapBatcher {
         } finally {
             guarded(() -> {
                 lane.underWay -= batch.size();
-                startIfRoom(lane);
+                waking += batch.size() - 1;
+                callSenderIfRoom(lane);
             });
             for (Caller other : batch.subList(1, batch.size())) {
                 if (!answered) {
@@ -189,13 +212,16 @@ final class SwapBatcher {
     private static final class Lane {
         private final Deque<Caller> queue = new ArrayDeque<>();
         private int underWay;
+
+        int callers() {
+            return queue.size() + underWay;
+        }
     }
 
     /** A thread with its swap. The signal says that it has a batch to send, or that its batch is over. */
     private static final class Caller {
         private final SwapRequest request;
         private final CountDownLatch signal = new CountDownLatch(1);
-        private List<Caller> batchToSend = List.of();
         private @Nullable SwapResult result;
         private @Nullable LockException failure;
 

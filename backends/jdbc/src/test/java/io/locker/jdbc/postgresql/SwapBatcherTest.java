@@ -17,15 +17,19 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Who shares a request with whom, and what each is told. The swap of "first" hangs until the test lets it go. */
 final class SwapBatcherTest implements SwapBatcher.Sender {
     private static final Duration NEVER = Duration.ofHours(1);
+    private static final int ROUNDS = 200;
 
     private final List<String> sent = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> firstMayEnd = new CompletableFuture<>();
@@ -130,6 +134,32 @@ final class SwapBatcherTest implements SwapBatcher.Sender {
         Future<SwapResult> other = queued("a", "b").get(1);
 
         assertThatThrownBy(() -> Await.get(other)).hasCauseInstanceOf(OutcomeUnknownException.class);
+    }
+
+    @Test
+    void aCrowdThatComesBackAgainAndAgainIsAlwaysServed() throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        try {
+            List<Future<?>> callers = IntStream.range(0, 16)
+                    .<Future<?>>mapToObj(caller -> threads.submit(() -> swapOften("lock-" + caller % 12)))
+                    .toList();
+            for (Future<?> caller : callers) {
+                Await.get(caller);
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+
+        assertThat(String.join("+", sent).split("\\+", -1)).hasSize(16 * ROUNDS);
+    }
+
+    /** With a queue that never goes by time, a lost signal would stop this for ever. */
+    private void swapOften(String name) {
+        Swap swap = new Swap(new LockName(name), 0, name, Swap.Taken.NOTHING, Set.of());
+        for (int round = 0; round < ROUNDS; round++) {
+            SwapRequest request = new SwapRequest(swap, round % 2 == 0, System.nanoTime() + NEVER.toNanos());
+            assertThat(batcher.swap(request)).isEqualTo(written(name));
+        }
     }
 
     @Test
