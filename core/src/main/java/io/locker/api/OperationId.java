@@ -22,14 +22,24 @@ public record OperationId(String client, long number) implements Comparable<Oper
      */
     public OperationId {
         Objects.requireNonNull(client, "client");
-        boolean isWord = !client.isEmpty() && client.chars().allMatch(c -> c > ' ' && c < 0x7f && c != ':');
-        if (!isWord || client.length() > LONGEST) {
+        if (!isWord(client) || client.length() > LONGEST) {
             throw new IllegalArgumentException("A client is named by 1 to " + LONGEST
                     + " letters, digits and signs but colons. length=" + client.length());
         }
         if (number <= 0) {
             throw new IllegalArgumentException("The number of an operation is greater than 0. number=" + number);
         }
+    }
+
+    /** A loop, because a stream would take a tenth of a caller's time for each operation. */
+    private static boolean isWord(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c <= ' ' || c >= 0x7f || c == ':') {
+                return false;
+            }
+        }
+        return !text.isEmpty();
     }
 
     @Override
