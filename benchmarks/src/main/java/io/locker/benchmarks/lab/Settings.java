@@ -32,10 +32,10 @@ public final class Settings {
         return new Settings(given);
     }
 
-    /** Returns a whole number from 1. */
+    /** Returns a whole number from 1, or the default. */
     public int number(String name, int unlessGiven) {
         String text = text(name, Integer.toString(unlessGiven));
-        if (!text.matches("[1-9][0-9]{0,8}")) {
+        if (!text.matches("[1-9][0-9]{0,8}") && !text.equals(Integer.toString(unlessGiven))) {
             throw new IllegalArgumentException("The setting is a number from 1. " + name + "=" + text);
         }
         return Integer.parseInt(text);

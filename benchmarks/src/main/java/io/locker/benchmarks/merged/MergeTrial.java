@@ -47,6 +47,7 @@ public final class MergeTrial implements Trial {
     private final int time;
     private final int flights;
     private final int kills;
+    private final int flushMicros;
     private final Duration latency;
     private final Path results;
     private final ThroughputPlot plot;
@@ -88,6 +89,7 @@ public final class MergeTrial implements Trial {
         time = settings.number("seconds", 1) * 1_000;
         flights = settings.number("flights", 15);
         kills = settings.number("kills", 3);
+        flushMicros = settings.number("flush-micros", 0);
         latency = Duration.ofMillis(settings.number("latency", 100));
         results = settings.results();
         plot = new ThroughputPlot(callers);
@@ -96,7 +98,10 @@ public final class MergeTrial implements Trial {
 
     @Override
     public void run(Report report) throws Exception {
-        try (TestServer database = TestServers.own(PostgresLaunchConfig.PLAIN.with("fsync=on"))) {
+        // PostgreSQL sleeps for the delay before each flush, which stands for a slower disk.
+        PostgresLaunchConfig disk =
+                PostgresLaunchConfig.PLAIN.with("fsync=on", "commit_siblings=0", "commit_delay=" + flushMicros);
+        try (TestServer database = TestServers.own(disk)) {
             String row = jdbc(database.url());
             prepare(row);
             for (Place place : places) {
