@@ -88,7 +88,7 @@ final class SwapBatcher {
         return own.result != null ? own.result : sender.sendAlone(request);
     }
 
-    /** Returns the batch that this caller has to send; none once another one has sent its swap. */
+    /** Returns the batch that this caller has to send; none once another one has sent its swap, or nobody will. */
     private List<Caller> awaitTurn(Lane lane, Caller own) {
         boolean interrupted = false;
         try {
@@ -96,12 +96,9 @@ final class SwapBatcher {
                 try {
                     if (own.signal.await(longestWait, TimeUnit.NANOSECONDS)) {
                         return onSignal(lane, own);
+                    } else if (leavesStalledQueue(lane, own)) {
+                        return List.of();
                     }
-                    guarded(() -> {
-                        if (lane.queue.contains(own)) {
-                            lane.queue.element().signal.countDown();
-                        }
-                    });
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
@@ -110,6 +107,23 @@ final class SwapBatcher {
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+        }
+    }
+
+    /** A caller that has queued for too long calls the sender. If that thread does not run, the caller goes alone. */
+    private boolean leavesStalledQueue(Lane lane, Caller own) {
+        guard.lock();
+        try {
+            if (!lane.queue.contains(own)) {
+                return false;
+            }
+            Caller first = lane.queue.element();
+            boolean stalled = first.equals(own.calledInVain) && !first.equals(own);
+            own.calledInVain = first;
+            first.signal.countDown();
+            return stalled && lane.queue.remove(own);
+        } finally {
+            guard.unlock();
         }
     }
 
@@ -222,6 +236,7 @@ final class SwapBatcher {
     private static final class Caller {
         private final SwapRequest request;
         private final CountDownLatch signal = new CountDownLatch(1);
+        private @Nullable Caller calledInVain;
         private @Nullable SwapResult result;
         private @Nullable LockException failure;
 
