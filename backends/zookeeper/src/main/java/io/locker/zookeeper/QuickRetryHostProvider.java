@@ -28,7 +28,8 @@ final class QuickRetryHostProvider implements HostProvider {
         // A silent minority may use up half of the request timeout.
         int minority = Math.max(1, (servers.size() - 1) / 2);
         long handshakeMillis = Math.max(MIN_HANDSHAKE_MILLIS, requestTimeout.toMillis() / 2 / minority);
-        firstDivisor = (int) ((address.sessionTimeoutMillis() + handshakeMillis - 1) / handshakeMillis);
+        int divisor = (int) ((address.sessionTimeoutMillis() + handshakeMillis - 1) / handshakeMillis);
+        firstDivisor = servers.size() == 1 ? 1 : divisor; // a slow server is better than none
     }
 
     /**
