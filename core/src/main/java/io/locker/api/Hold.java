@@ -251,7 +251,8 @@ public interface Hold extends AutoCloseable {
     /**
      * Releases the hold, stops its renewal, and says what was found. Waits for the backend, at most the client's
      * request timeout. A second call changes nothing and returns the same answer; so does a call after loss. A client
-     * that keeps the lock for its next acquire does not ask the backend.
+     * that keeps the lock for its next acquire does not ask the backend. If nobody waits for the lock, the backend may
+     * answer before the release is on its disk; the client repeats it if a crash undoes it.
      *
      * @return whether the hold was released, or had already been lost
      * @throws OutcomeUnknownException if no answer arrived; the client goes on trying in the background, and the lease

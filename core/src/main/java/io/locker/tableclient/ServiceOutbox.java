@@ -201,7 +201,7 @@ final class ServiceOutbox {
         PendingRequest next = open.size() < MOST_OPEN ? requests.take() : null;
         while (next != null) {
             Command command = requests.command(next);
-            boolean mayDefer = command instanceof Command.Release;
+            boolean mayDefer = command instanceof Command.Release && !next.accepted;
             said.add(new ServiceCall.ExecuteCommand(id(new ClaimRequest(next), now), command, mayDefer));
             next = open.size() < MOST_OPEN ? requests.take() : null;
         }

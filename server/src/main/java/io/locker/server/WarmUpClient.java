@@ -50,6 +50,8 @@ final class WarmUpClient implements ClientResponseObserver<Proto.Calls, Proto.Wo
     private long calls;
     private long answers;
     private long requests;
+    /** The last release that counts as answered because it was accepted. */
+    private long accepted;
 
     WarmUpClient(InetSocketAddress address, int rounds) {
         this.rounds = rounds;
@@ -81,7 +83,10 @@ final class WarmUpClient implements ClientResponseObserver<Proto.Calls, Proto.Wo
     @Override
     public void onNext(Proto.Words message) {
         for (Proto.Word word : message.getWordsList()) {
-            if (word.hasReplied() || word.hasFailed()) {
+            if (word.hasReleaseAccepted()) {
+                accepted = word.getReleaseAccepted().getId();
+                answers++;
+            } else if ((word.hasReplied() && word.getReplied().getId() != accepted) || word.hasFailed()) {
                 answers++;
             }
             if (word.getReplied().hasLock() || word.getHappened().hasLock()) {
@@ -127,7 +132,7 @@ final class WarmUpClient implements ClientResponseObserver<Proto.Calls, Proto.Wo
         Proto.Calls.Builder message = Proto.Calls.newBuilder();
         for (Command command : commands) {
             calls++;
-            message.addCalls(ServiceCallCodec.write(new ServiceCall.ExecuteCommand(calls, command)));
+            message.addCalls(ServiceCallCodec.write(new ServiceCall.ExecuteCommand(calls, command, true)));
         }
         Objects.requireNonNull(stream).onNext(message.build());
     }

@@ -6,14 +6,15 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.LockTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The one release that a quiet leader has accepted ahead of the log. It stays in the backlog and goes with the next
  * entry, so a client that takes one lock after another waits for the disk once in a cycle.
  *
- * <p>Nobody can tell at this node that the release is late: every later command follows it in the log, and reads wait
- * for it. Its call is answered only when it is applied, so the client repeats it if this node fails before.
+ * <p>No client of this node can tell that the release is late: every later command follows it in the log, and reads
+ * wait for it. Its call is answered only when it is applied, so the client repeats it if this node fails before.
  */
 final class DeferredRelease {
     /** For how many nanoseconds a release waits for company. */
@@ -25,8 +26,12 @@ final class DeferredRelease {
      */
     static final long FRESH_MICROS = 100_000L;
 
+    /** For so many nanoseconds a node that is about to hand over accepts nothing. */
+    static final long PAUSE = 5_000_000_000L;
+
     private final AppendBacklog backlog;
-    private final List<ClientCall> reads = new ArrayList<>();
+    private final List<Runnable> waiting = new ArrayList<>();
+    private OptionalLong pausedAt = OptionalLong.empty();
     private @Nullable ClientCall accepted;
     private long appendAt;
 
@@ -44,6 +49,7 @@ final class DeferredRelease {
                 && carry.command() instanceof Command.Release release
                 && backlog.latest() != 0
                 && time - backlog.latest() < FRESH_MICROS
+                && (pausedAt.isEmpty() || now - pausedAt.getAsLong() >= PAUSE)
                 && table.isUncontended(release)) {
             accepted = only;
             appendAt = now + LONGEST_DELAY;
@@ -53,7 +59,7 @@ final class DeferredRelease {
 
     /** Whether the backlog has nothing but the accepted release, and nobody waits for that. */
     boolean isWaitingAlone() {
-        return accepted != null && is(backlog.onlyCall()) && reads.isEmpty();
+        return accepted != null && is(backlog.onlyCall()) && waiting.isEmpty();
     }
 
     /** When the release goes into an entry of its own. */
@@ -67,16 +73,29 @@ final class DeferredRelease {
         return call != null && call == accepted;
     }
 
-    /** Lets a read wait until the release is applied; false if there is none. */
-    boolean delays(ClientCall read) {
-        return accepted != null && reads.add(read);
+    /** Accepts no further release for a while. */
+    void pause(long now) {
+        pausedAt = OptionalLong.of(now);
     }
 
-    /** The release was applied, or will not be here. Returns the reads that have waited for it. */
-    List<ClientCall> end() {
-        List<ClientCall> waited = List.copyOf(reads);
-        reads.clear();
+    /** Does something once the accepted release is applied or has failed; at once if there is none. */
+    void afterwards(Runnable act) {
+        if (accepted == null) {
+            act.run();
+        } else {
+            waiting.add(act);
+        }
+    }
+
+    /** How many wait for the release. */
+    int waiting() {
+        return waiting.size();
+    }
+
+    /** The release was applied, or will not be here. */
+    void end() {
         accepted = null;
-        return waited;
+        waiting.forEach(Runnable::run);
+        waiting.clear();
     }
 }

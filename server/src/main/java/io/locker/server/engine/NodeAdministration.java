@@ -21,6 +21,17 @@ public interface NodeAdministration {
     ReplicatedLog log();
 
     /**
+     * Prepares a hand-over: appends the release that this node has accepted ahead of its log, and accepts none for some
+     * seconds.
+     *
+     * @return completes when that release is applied, or after half a second; who waits for it must not do so on the
+     *     thread that completes it
+     */
+    default CompletableFuture<Void> stopDeferring() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
      * Takes all that is in the table, as of a position that a majority confirms. Only at the node that serves.
      *
      * @return completes with {@link NotServingException} if it does not serve, or cannot find that out; who waits for

@@ -153,15 +153,15 @@ final class ServerCore {
             call.fail(new LimitReachedException(
                     "The connection has too many calls that are not answered. calls=" + connection.unanswered()
                             + " limit=" + limits.ofConnection().calls()));
-        } else if (backlog.calls() + asked.size() >= limits.calls()) {
+        } else if (backlog.calls() + asked.size() + deferred.waiting() >= limits.calls()) {
             call.fail(new BackendUnavailableException("The server has too much to do. calls=" + limits.calls(), null));
         } else if (call.call() instanceof ServiceCall.ExecuteCommand carry) {
             carry(call, carry.command(), now);
         } else if (call.call() instanceof ServiceCall.ResumeSession resume) {
             sessionExpiry.sign(resume.session(), served.table(), now);
             asked.add(call);
-        } else if (!deferred.delays(call)) {
-            asked.add(call);
+        } else {
+            deferred.afterwards(() -> asked.add(call));
         }
     }
 
@@ -214,6 +214,12 @@ final class ServerCore {
         waits.clear();
         scanner = new TableStatisticsCollector();
         sessionExpiry = new SessionExpiry();
+    }
+
+    /** This node is about to hand over: runs something once it owes the log no release. */
+    void stopDeferring(Runnable then, long now) {
+        deferred.pause(now);
+        deferred.afterwards(then);
     }
 
     /** Another node leads, or nobody that is known. */
@@ -289,7 +295,7 @@ final class ServerCore {
 
     private void resumeReadsAfter(ClientCall answered) {
         if (deferred.is(answered)) {
-            deferred.end().forEach(asked::add);
+            deferred.end();
         }
     }
 

@@ -40,6 +40,9 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     /** So many wait at a time until it is known who serves; others are told at once to ask again. */
     private static final int MOST_WAITING = 10_000;
 
+    /** A stalled disk must not keep a node from handing over. */
+    private static final long LONGEST_FLUSH_MILLIS = 500;
+
     private final EngineSettings settings;
     private final TimeSource time;
     private final LongSupplier clock;
@@ -189,6 +192,13 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             throw new IllegalStateException("The log is being opened.");
         }
         return present;
+    }
+
+    @Override
+    public CompletableFuture<Void> stopDeferring() {
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        submit(() -> core.stopDeferring(() -> written.complete(null), time.nanos()));
+        return written.completeOnTimeout(null, LONGEST_FLUSH_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -444,7 +454,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     }
 
     /**
-     * Stops as if the process had died: hands nothing over, though nothing that was told is lost.
+     * Stops as if the process had died: hands nothing over, though nothing that was answered is lost.
      *
      * @param gracefully true to let another node lead first
      */
@@ -453,6 +463,9 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             return;
         }
         processInputs(); // nobody waits here any more
+        if (gracefully) {
+            stopDeferring().join();
+        }
         ReplicatedLog ending = log();
         if (gracefully && ending.status().leads() && ending.status().members().size() > 1) {
             handOver(ending);

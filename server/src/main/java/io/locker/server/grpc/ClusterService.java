@@ -79,9 +79,10 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         change(
                 client,
                 "transfer " + request.getNode(),
-                () -> request.getNode().isEmpty()
-                        ? node.log().handOver()
-                        : node.log().transferTo(request.getNode()),
+                () -> node.stopDeferring()
+                        .thenComposeAsync(written -> request.getNode().isEmpty()
+                                ? node.log().handOver()
+                                : node.log().transferTo(request.getNode())),
                 Proto.TransferLeadResponse.getDefaultInstance());
     }
 

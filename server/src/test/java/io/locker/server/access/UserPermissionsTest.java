@@ -19,6 +19,7 @@ import io.locker.testkit.Await;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,6 +63,23 @@ class UserPermissionsTest {
 
     private static void granted(Reply reply) {
         assertThat(reply).isInstanceOf(Reply.Granted.class);
+    }
+
+    @Test
+    void aUserHearsOfAReleaseThatIsAcceptedAheadOfTheLog() {
+        AtomicLong claims = new AtomicLong();
+
+        // A node that was slow in one cycle asks its log first.
+        Await.until("a release is accepted", () -> {
+            long claim = claims.incrementAndGet();
+            granted(bob.execute(bob.acquire("s", claim, "jobs/1")));
+            Command release = new Command.Release(bob.request("s"), new ClaimId("s", claim), 0);
+            assertThat(bob.call(id -> new ServiceCall.ExecuteCommand(id, release, true)))
+                    .isInstanceOf(ServiceMessage.CommandExecuted.class);
+            return bob.acceptedReleases() > 0;
+        });
+
+        assertThat(ann.document("jobs/1")).isEmpty();
     }
 
     @Nested

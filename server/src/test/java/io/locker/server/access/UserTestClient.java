@@ -38,6 +38,7 @@ final class UserTestClient implements MessageSink, AutoCloseable {
     private final AtomicReference<@Nullable BackendUnavailableException> ended = new AtomicReference<>();
     private final AtomicLong ids = new AtomicLong();
     private final AtomicLong requests = new AtomicLong();
+    private final AtomicInteger acceptedReleases = new AtomicInteger();
     private final AtomicInteger speakers = new AtomicInteger();
     private final ClientConnection clientConnection;
 
@@ -55,6 +56,8 @@ final class UserTestClient implements MessageSink, AutoCloseable {
                 throw new IllegalStateException("Answered twice. id=" + answer.id());
             } else if (word instanceof ServiceMessage.SessionEvent happened) {
                 events.add(happened.event());
+            } else if (word instanceof ServiceMessage.ReleaseAccepted) {
+                acceptedReleases.incrementAndGet();
             }
         }
         int unused = speakers.decrementAndGet();
@@ -77,6 +80,10 @@ final class UserTestClient implements MessageSink, AutoCloseable {
     String whyEnded() {
         BackendUnavailableException why = ended.get();
         return why == null ? "" : String.valueOf(why.getMessage());
+    }
+
+    int acceptedReleases() {
+        return acceptedReleases.get();
     }
 
     List<Event> events() {

@@ -16,6 +16,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.Demand;
 import io.locker.statemachine.Reply;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -124,6 +125,26 @@ final class DeferredReleaseTest extends SteppedCore {
 
         assertThat(heard(holder)).singleElement().isInstanceOf(Failed.class);
         assertThat(heard(other)).singleElement().isInstanceOf(LockInspected.class);
+    }
+
+    @Test
+    void aHandOverWaitsForIt() {
+        acceptedRelease();
+        AtomicBoolean mayHandOver = new AtomicBoolean();
+
+        core.stopDeferring(() -> mayHandOver.set(true), now);
+        assertThat(append()).isEqualTo(1);
+        assertThat(mayHandOver).isFalse();
+        applyNext();
+
+        assertThat(mayHandOver).isTrue();
+    }
+
+    @Test
+    void aLeaderThatIsAboutToHandOverAcceptsNone() {
+        core.stopDeferring(() -> {}, now);
+
+        assertGoesToTheLogFirst(0, true);
     }
 
     @Test
