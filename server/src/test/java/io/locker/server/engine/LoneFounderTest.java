@@ -11,6 +11,7 @@ import io.locker.statemachine.Reply;
 import io.locker.testkit.Await;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -89,7 +90,7 @@ final class LoneFounderTest {
                     "all know the members",
                     () -> nodes.all().stream()
                             .allMatch(node -> node.status().log().members().size() == 3));
-            nodes.close();
+            IntStream.range(0, 3).forEach(nodes::kill);
             nodes.loseDisk(FOUNDER);
             // On the loopback it founds without listening: this clock never moves.
             ServerEngine second = nodes.start(FOUNDER, new VirtualTime());
