@@ -122,6 +122,12 @@ final class ClusterJoin implements AutoCloseable {
                     ? role.evaluateRound(questions.askAll(others, inside.standing()))
                     : role.evaluateCaller(latest, questions.askAll(List.of(latest), inside.standing()));
             if (decided.isPresent()) {
+                if (latest != null) {
+                    LOG.log(
+                            System.Logger.Level.INFO,
+                            "A cluster calls this node as a member, so it joins that one and founds none. caller="
+                                    + latest);
+                }
                 inside.begin(decided.get());
                 return;
             }

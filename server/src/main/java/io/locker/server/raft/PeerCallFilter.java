@@ -36,7 +36,10 @@ final class PeerCallFilter<T> implements RpcProcessor<T> {
             engine.handleRequest(context, request);
         } else {
             context.sendResponse(RpcFactoryHelper.responseFactory()
-                    .newResponse(ErrorResponse.getDefaultInstance(), RaftError.ENOENT, "This is not that member."));
+                    .newResponse(
+                            ErrorResponse.getDefaultInstance(),
+                            RaftError.ENOENT,
+                            "The node is starting, or is of another cluster."));
         }
     }
 

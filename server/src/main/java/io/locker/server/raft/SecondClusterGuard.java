@@ -142,8 +142,9 @@ final class SecondClusterGuard {
     private LogException secondCluster(String fields) {
         return new LogException(
                 "This node began a second cluster beside one that counts it as a member. To rejoin that one, put all"
-                        + " nodes in --nodes, and then empty the data directory. If that one is obsolete, stop its"
-                        + " nodes for good, and delete the file. file=" + root.resolve(SECOND_CLUSTER) + fields,
+                        + " nodes in --nodes, wait for the longest lease, and empty the data directory. If that one is"
+                        + " obsolete, stop its nodes for good, and delete the file. file="
+                        + root.resolve(SECOND_CLUSTER) + fields,
                 null);
     }
 }
