@@ -1006,7 +1006,8 @@
       <!-- Also the tests tagged "ci" and "slow", and the whole contract on each backend. -->
       <id>full</id>
       <properties>
-        <test.excludedGroups />
+        <!-- A tag that no test has. An empty value would count as unset, and exclude the tests tagged "alone". -->
+        <test.excludedGroups>none</test.excludedGroups>
         <test.full>true</test.full>
         <test.timeout>7200</test.timeout>
         <test.jvm.compiler />
