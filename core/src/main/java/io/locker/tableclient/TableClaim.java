@@ -16,6 +16,8 @@ final class TableClaim extends ProcessWideClaim {
     /** The request that brings it there, until it is answered. */
     @Nullable
     PendingRequest acquire;
+    /** That request was carried out, and its answer came after the withdrawal was asked for. */
+    boolean cameWhileLeaving;
     /** A change of mode was given up that may have been made. */
     boolean mayBeConverted;
     /** What a service said last about its lock, which was then. */

@@ -181,7 +181,15 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             claim.acquire = null;
             if (claim.phase() == Phase.WANTED) {
                 acquired(claim, reply, now);
+            } else if (claim.phase() == Phase.LEAVING) {
+                claim.cameWhileLeaving = bringsClaim(reply);
             }
+        } else if (operation instanceof LockOperation.Withdraw
+                && reply instanceof Reply.Unknown
+                && claim.cameWhileLeaving) {
+            // The withdrawal may have overtaken its claim, and a repetition of it gets only the remembered reply.
+            claim.cameWhileLeaving = false;
+            sendWithdraw(operation.id(), claim);
         } else if (operation instanceof LockOperation.Withdraw || operation instanceof LockOperation.Release) {
             left(claim, operation, reply);
         } else {
@@ -239,9 +247,13 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
 
     /** A request that failed at first and was sent again may bring a claim that was withdrawn in between. */
     private void withdrawLatecomer(ClaimId id, Reply reply) {
-        if (reply instanceof Reply.Granted || reply instanceof Reply.Queued || reply instanceof Reply.Settled) {
+        if (bringsClaim(reply)) {
             requests.withdraw(id, id);
         }
+    }
+
+    private static boolean bringsClaim(Reply reply) {
+        return reply instanceof Reply.Granted || reply instanceof Reply.Queued || reply instanceof Reply.Settled;
     }
 
     /** A late copy of a request may bring back a claim in a log that has lost how it ended. */

@@ -132,6 +132,24 @@ final class ServiceClientTest {
         }
 
         @Test
+        void aWithdrawalThatOvertookItsClaimIsMadeAnew() {
+            open();
+            a.deaf = true;
+            a.answersOtherwise.put(Command.Acquire.class, id -> new Failed(id, later));
+            ClaimId claim = a.acquire("a1");
+            service.settle();
+            a.answersOtherwise.clear();
+            a.serviceClient.want(LOCK, new LockOperation.Withdraw(claim), service.now);
+            service.settle();
+            a.disconnect();
+            a.deaf = false;
+            service.pass(MOMENT);
+
+            assertThat(a.updates).containsOnlyOnce(new ClaimUpdate.Withdrawn(claim));
+            assertThat(service.table.locks()).isEmpty();
+        }
+
+        @Test
         void whatIsNotPermittedFailsAtOnceAndLeavesNothing() {
             open();
             NotPermittedException why = new NotPermittedException("Not for you.", null);
