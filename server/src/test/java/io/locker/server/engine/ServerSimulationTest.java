@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Whole worlds with the nodes and the client that run in production: nothing happens in any that must not. */
 @Tag("alone")
@@ -35,6 +37,7 @@ final class ServerSimulationTest {
 
     @Test
     @DetectsKnownFault("A11")
+    @Timeout(value = 1, unit = TimeUnit.HOURS) // for the seeds of the full build
     void nothingHappensThatMustNot() {
         long start = System.nanoTime();
         Tally tally = new SimulationBatch(0, SEEDS, ServerSimulationTest::world).run();

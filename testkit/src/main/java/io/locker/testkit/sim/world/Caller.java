@@ -130,6 +130,16 @@ public final class Caller {
         return holdings;
     }
 
+    /**
+     * Says whether a claim is this caller's present one.
+     *
+     * @param id the claim
+     * @return false also once the caller has heard of its end
+     */
+    public boolean has(ClaimId id) {
+        return state != State.IDLE && id.equals(claim);
+    }
+
     ClaimId claim() {
         return Objects.requireNonNull(claim);
     }
