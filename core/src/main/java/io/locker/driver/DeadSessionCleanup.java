@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clears away what the dead left behind at locks that nobody asks for any more.
+ * Clears away what the dead left behind at locks that nobody asks for any more, and own claims that came back.
  *
  * <p>Looks at one page of names at a time: again at once while there is something to clear, and after a minute
  * otherwise, going on where it stopped. Every client does this, so the more there are the sooner a lock is looked at. A
@@ -126,7 +126,9 @@ final class DeadSessionCleanup {
             LockName name = names.next();
             DecodedRecord decoded = adapter.look(name);
             records.put(name, decoded);
-            suspects.addAll(decoded.coming().sessions());
+            Set<String> sessions = decoded.coming().sessions();
+            suspects.addAll(sessions);
+            adapter.withdrawForgotten(name, sessions);
         }
         Set<String> dead = suspects.isEmpty() ? Set.of() : store.sessions().bury(suspects);
         List<LockName> untidy = new ArrayList<>();

@@ -19,6 +19,7 @@ import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.UncontendedRelease;
 import io.locker.statemachine.StateMachineLimits;
 import io.locker.statemachine.UnreadableDataException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -52,6 +53,7 @@ final class StoreAdapter implements BackendAdapter {
     private final AtomicBoolean sweeping = new AtomicBoolean();
     private final DeadSessionCleanup sweep;
     private final Map<LockName, StoreLockDriver> drivers = new ConcurrentHashMap<>();
+    private final RecentLocks recent = new RecentLocks();
 
     /** The sessions with claims here, until all lock clients have heard of their end. */
     private final Set<SessionDriver> sessions = new CopyOnWriteArraySet<>();
@@ -90,7 +92,7 @@ final class StoreAdapter implements BackendAdapter {
 
     @Override
     public BackendResponse send(BackendRequest request, SessionDriver session) {
-        return send(request, new WakeUpDispatcher(session.id()));
+        return send(request, new WakeUpDispatcher(session.id(), session.lease()));
     }
 
     /**
@@ -143,9 +145,11 @@ final class StoreAdapter implements BackendAdapter {
     /** Hands the wake-ups for a session to the lock clients. */
     private final class WakeUpDispatcher implements WakeListener {
         private final String session;
+        private final Duration lease;
 
-        WakeUpDispatcher(String session) {
+        WakeUpDispatcher(String session, Duration lease) {
             this.session = session;
+            this.lease = lease;
         }
 
         @Override
@@ -158,6 +162,8 @@ final class StoreAdapter implements BackendAdapter {
         @Override
         public void gap() {
             drivers.values().forEach(driver -> driver.wake(session));
+            // A session outlives an outage of one lease at most; the second is for a replica that lagged.
+            recent.usedSince(client.time().nanos() - 2 * lease.toNanos()).forEach(this::wake);
         }
     }
 
@@ -219,7 +225,19 @@ final class StoreAdapter implements BackendAdapter {
         driver(name).removeDeadClaims();
     }
 
+    /** Withdraws what own living sessions have at a lock that is not in use here: a store may lose a release. */
+    void withdrawForgotten(LockName name, Set<String> seen) {
+        if (!drivers.containsKey(name)) {
+            sessions.stream()
+                    .filter(session -> !session.isOver() && seen.contains(session.id()))
+                    .forEach(session -> driver(name).wake(session.id()));
+        }
+    }
+
     void drop(LockName name, StoreLockDriver driver) {
+        if (driver.wasWanted()) {
+            recent.add(name, client.time().nanos());
+        }
         drivers.remove(name, driver);
     }
 

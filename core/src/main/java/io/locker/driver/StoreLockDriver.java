@@ -44,6 +44,7 @@ final class StoreLockDriver implements ClaimDriver {
     private final Map<ClaimId, ClaimHandle> handles = new ConcurrentHashMap<>(1);
     private boolean busy;
     private boolean dropped;
+    private boolean wanted;
     private @Nullable CompletableFuture<Boolean> answered;
     private TimeSource.@Nullable Timer timer;
     private long timerAt;
@@ -60,6 +61,7 @@ final class StoreLockDriver implements ClaimDriver {
     boolean want(LockOperation operation, ClaimHandle handle) {
         return guard.with(() -> {
             if (!dropped) {
+                wanted = true;
                 handles.put(handle.id(), handle);
                 lockClient.want(operation, time.nanos());
             }
@@ -277,6 +279,11 @@ final class StoreLockDriver implements ClaimDriver {
             timer = null;
         }
         adapter.drop(lockClient.name(), this);
+    }
+
+    /** Whether a caller has used the lock, and not only a wake-up or a sweep. To be asked under the guard. */
+    boolean wasWanted() {
+        return wanted;
     }
 
     /** Asks for nothing more. */

@@ -122,6 +122,25 @@ final class RedisDataLossTest {
         }
     }
 
+    @Test
+    void aReleaseThatAFailoverForgotIsMadeAgain() throws Exception {
+        startReplica();
+        try (Locker alice = Locker.open(bothServers());
+                Locker bob = Locker.open(bothServers())) {
+            Hold hold = alice.lock("orders/42").acquire(within(Await.SOON));
+            Await.until("the replica has all", this::isReplicaInStep);
+            cutReplication();
+            hold.close();
+            // Alice keeps what she knows of an unused lock for a second.
+            Await.letPass(Duration.ofSeconds(2));
+            primary.kill();
+            promote();
+
+            Await.until(
+                    "the lock is free", () -> bob.lock("orders/42").tryAcquire().isPresent());
+        }
+    }
+
     private boolean isReplicaInStep() {
         try (RedisConsole here = RedisConsole.of(primary.port());
                 RedisConsole there = RedisConsole.of(replica.port())) {

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.testkit.sim.SimulationBatch.Tally;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,6 +23,7 @@ final class SimulationTest {
     class ManySeeds {
 
         @Test
+        @Timeout(value = 1, unit = TimeUnit.HOURS) // for the seeds of the full build
         void muchHappensAndNothingThatMustNot() {
             long start = System.nanoTime();
             Tally tally = new SimulationBatch(0, SEEDS).run();
@@ -44,7 +47,7 @@ final class SimulationTest {
          * What the first seeds amount to, on every Java. A change of the protocol, the machine or the worlds changes
          * it; take over what this test says then.
          */
-        private static final long HASH = 3446258109140746089L;
+        private static final long HASH = 3999625828023090056L;
 
         private static final SimulationBatch FIRST = new SimulationBatch(0, 200);
 

@@ -180,8 +180,15 @@ final class StoreClientProcess implements CallerProcess {
         }
     }
 
-    /** Cleans up at locks at which the dead may have left something. */
+    /**
+     * Cleans up at locks at which the dead may have left something. Own claims are swept only where the store loses
+     * data: elsewhere the protocol alone must leave none.
+     */
     void sweep(List<LockName> names) {
+        ClientSession own = current;
+        if (own != null && world.rules().loses()) {
+            names.forEach(name -> wake(own.id(), name));
+        }
         names.forEach(name -> lockClient(name).removeDeadClaims(host.clock().now()));
         pump();
     }

@@ -3,8 +3,6 @@ package io.locker.testkit.sim.store;
 import io.locker.api.LockName;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.statemachine.ClaimId;
-import io.locker.statemachine.LockState;
-import io.locker.statemachine.Reply;
 import io.locker.testkit.sim.merging.SimMerging;
 import io.locker.testkit.sim.world.Caller;
 import io.locker.testkit.sim.world.CallerHabits;
@@ -217,7 +215,7 @@ public final class StoreWorld implements SimulatedWorld {
                 + 10 * EventScheduler.SECOND;
         long end = timeline.now() + grace;
         sweep();
-        while (!store.records().keySet().stream().map(LockName::new).allMatch(this::mayStay)) {
+        while (!store.records().isEmpty()) {
             if (!timeline.step(end)) {
                 throw new Violation(
                         CheckedProperty.NOTHING_LEFT, "The store keeps something. records=" + store.records());
@@ -230,15 +228,6 @@ public final class StoreWorld implements SimulatedWorld {
                         CheckedProperty.NOTHING_LEFT, "A process does not become empty. processes=" + processes);
             }
         }
-    }
-
-    /** A rollback can bring back a result that its owner has read. It is in nobody's way, and ends with the session. */
-    private boolean mayStay(LockName name) {
-        LockState lock = ledger.book(name).state;
-        return scenario.rules().loses()
-                && ledger.book(name).inbox.isEmpty()
-                && !lock.claims().isEmpty()
-                && lock.claims().stream().allMatch(id -> lock.standing(id) instanceof Reply.Settled);
     }
 
     /** Lets somebody clean up from time to time what the dead left behind, as every client does. */
@@ -295,7 +284,12 @@ public final class StoreWorld implements SimulatedWorld {
     @Override
     public void numbered(LockName name, ClaimId claim, long number) {
         if (!scenario.rules().loses()) {
-            tickets.told(name, claim, number, ledger.book(name)::isThere);
+            // A late copy of a request can bring back a claim that has ended, which is nobody's ticket.
+            tickets.told(
+                    name,
+                    claim,
+                    number,
+                    id -> ledger.book(name).isThere(id) && callers.stream().anyMatch(caller -> caller.has(id)));
         }
     }
 
