@@ -242,6 +242,9 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
             contended(claim, now);
         } else if (event instanceof Event.Settled settled && phase != Phase.HELD) {
             settled(claim, settled.result());
+            if (claim.cameWhileLeaving) {
+                clear(claim);
+            }
         }
     }
 

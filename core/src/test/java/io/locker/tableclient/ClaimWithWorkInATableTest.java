@@ -3,9 +3,11 @@ package io.locker.tableclient;
 import static io.locker.tableclient.ParticipantFixture.LOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
+import io.locker.service.ServiceMessage.Failed;
 import io.locker.service.ServiceMessage.LockInspected;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
@@ -218,6 +220,30 @@ final class ClaimWithWorkInATableTest {
             wants(a, SETTLES);
 
             assertThat(last(a.updates, HOLDER)).containsExactly(new ClaimUpdate.Done(HOLDER));
+            assertThat(last(b.updates, WAITER)).containsExactly(new ClaimUpdate.Settled(WAITER, "3"));
+            isClean();
+        }
+
+        @Test
+        void aResultGoesAlthoughTheWithdrawalOvertookItsClaim() {
+            BackendUnavailableException later = new BackendUnavailableException("Not now.", null);
+            a.open("a1");
+            b.open("b1");
+            wants(a, acquire(HOLDER, "add 1"));
+            b.deaf = true;
+            b.answersOtherwise.put(Command.Acquire.class, id -> new Failed(id, later));
+            wants(b, acquire(WAITER, "add 2"));
+            b.answersOtherwise.clear();
+            wants(b, new LockOperation.Withdraw(WAITER));
+            b.disconnect();
+            b.answersOtherwise.put(Command.Withdraw.class, id -> new Failed(id, later));
+            service.pass(MOMENT);
+
+            wants(a, SETTLES);
+            b.answersOtherwise.clear();
+            b.deaf = false;
+            service.pass(MOMENT);
+
             assertThat(last(b.updates, WAITER)).containsExactly(new ClaimUpdate.Settled(WAITER, "3"));
             isClean();
         }
