@@ -122,13 +122,14 @@ final class DeadSessionCleanup {
     private boolean clearSample(Iterator<LockName> names) {
         Map<LockName, DecodedRecord> records = new LinkedHashMap<>();
         Set<String> suspects = new TreeSet<>();
+        boolean forgotten = false;
         while (names.hasNext() && suspects.size() < SAMPLED_SESSIONS) {
             LockName name = names.next();
             DecodedRecord decoded = adapter.look(name);
             records.put(name, decoded);
             Set<String> sessions = decoded.coming().sessions();
             suspects.addAll(sessions);
-            adapter.withdrawForgotten(name, sessions);
+            forgotten |= adapter.endForgottenClaims(name, sessions);
         }
         Set<String> dead = suspects.isEmpty() ? Set.of() : store.sessions().bury(suspects);
         List<LockName> untidy = new ArrayList<>();
@@ -139,6 +140,6 @@ final class DeadSessionCleanup {
             }
         });
         untidy.forEach(adapter::tidy);
-        return !untidy.isEmpty();
+        return forgotten || !untidy.isEmpty();
     }
 }

@@ -10,6 +10,7 @@ import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.DecodedRecord;
+import io.locker.protocol.LingerDeadlines;
 import io.locker.protocol.LockOperation;
 import io.locker.protocol.StoreLockSettings;
 import io.locker.spi.Capability;
@@ -54,6 +55,7 @@ final class StoreAdapter implements BackendAdapter {
     private final DeadSessionCleanup sweep;
     private final Map<LockName, StoreLockDriver> drivers = new ConcurrentHashMap<>();
     private final RecentLocks recent = new RecentLocks();
+    private final LingerDeadlines lingering = new LingerDeadlines();
 
     /** The sessions with claims here, until all lock clients have heard of their end. */
     private final Set<SessionDriver> sessions = new CopyOnWriteArraySet<>();
@@ -74,6 +76,10 @@ final class StoreAdapter implements BackendAdapter {
 
     ClientContext client() {
         return client;
+    }
+
+    LingerDeadlines lingering() {
+        return lingering;
     }
 
     StoreLockSettings lockSettings() {
@@ -225,13 +231,21 @@ final class StoreAdapter implements BackendAdapter {
         driver(name).removeDeadClaims();
     }
 
-    /** Withdraws what own living sessions have at a lock that is not in use here: a store may lose a release. */
-    void withdrawForgotten(LockName name, Set<String> seen) {
-        if (!drivers.containsKey(name)) {
-            sessions.stream()
-                    .filter(session -> !session.isOver() && seen.contains(session.id()))
-                    .forEach(session -> driver(name).wake(session.id()));
+    /**
+     * Ends what own living sessions have at a lock although nobody here looks after it: a store may lose a release.
+     * Says whether there was any such thing.
+     */
+    boolean endForgottenClaims(LockName name, Set<String> seen) {
+        boolean found = false;
+        for (SessionDriver session : sessions) {
+            if (seen.contains(session.id())
+                    && !session.isOver()
+                    && !driver(name).knows(session.id())) {
+                driver(name).wake(session.id());
+                found = true;
+            }
         }
+        return found;
     }
 
     void drop(LockName name, StoreLockDriver driver) {

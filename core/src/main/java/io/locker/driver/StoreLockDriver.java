@@ -54,7 +54,7 @@ final class StoreLockDriver implements ClaimDriver {
         this.adapter = adapter;
         client = adapter.client();
         time = client.time();
-        lockClient = new StoreLockClient(name, adapter.lockSettings(), time.nanos());
+        lockClient = new StoreLockClient(name, adapter.lockSettings(), adapter.lingering(), time.nanos());
     }
 
     /** Takes an operation and the one who hears the updates about it; false if the lock client was dropped just now. */
@@ -91,6 +91,10 @@ final class StoreLockDriver implements ClaimDriver {
             }
         });
         driveLater();
+    }
+
+    boolean knows(String session) {
+        return guard.with(() -> lockClient.knows(session));
     }
 
     /** Has what dead sessions left at the lock removed. */

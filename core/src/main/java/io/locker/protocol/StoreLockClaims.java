@@ -26,6 +26,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     private static final int MOST_SENT_AGAIN = 10;
 
     private final PendingOperations pendingOperations;
+    private final LingerDeadlines lingering;
     private final Set<String> sessions = new TreeSet<>();
     /** What these claims make their lock client look for. */
     final LockBlockerWatch outlook;
@@ -50,9 +51,14 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         }
     }
 
-    StoreLockClaims(StoreLockSettings settings, PendingOperations pendingOperations, List<ClaimUpdate> updates) {
+    StoreLockClaims(
+            StoreLockSettings settings,
+            PendingOperations pendingOperations,
+            LingerDeadlines lingering,
+            List<ClaimUpdate> updates) {
         super(settings.limits().lock().waiting(), settings.handOvers(), updates);
         this.pendingOperations = pendingOperations;
+        this.lingering = lingering;
         outlook = new LockBlockerWatch(settings.pace(), index, sessions);
     }
 
@@ -80,6 +86,9 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
 
     @Override
     public void send(LockOperation operation, StoreClaim claim, long now) {
+        if (operation instanceof LockOperation.Release release && release.lingerMicros() > 0) {
+            lingering.add(claim.id, release.lingerMicros(), now);
+        }
         pendingOperations.add(operation, claim.id);
     }
 
@@ -220,7 +229,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
                 compareWaiting(claim, written, now);
             }
         }
-        withdrawOrphans(decoded.coming());
+        withdrawOrphans(decoded.coming(), now);
     }
 
     /**
@@ -261,12 +270,17 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         }
     }
 
-    /** Claims of own sessions that nobody here knows are what a late request left behind, or notes that were read. */
-    private void withdrawOrphans(LockState coming) {
+    /**
+     * Claims of own sessions that nobody here knows are what a late request left behind, notes that were read, or holds
+     * whose release the store has lost.
+     */
+    private void withdrawOrphans(LockState coming, long now) {
         for (ClaimId id : coming.claims()) {
             if (sessions.contains(id.session()) && at(id) == null && !pendingOperations.concern(id)) {
-                boolean wasRead = coming.standing(id) instanceof Reply.Settled;
-                pendingOperations.add(new LockOperation.Withdraw(id), id).mayWait = wasRead;
+                Reply standing = coming.standing(id);
+                long linger = standing instanceof Reply.Granted ? lingering.microsLeft(id, now) : 0;
+                LockOperation end = linger > 0 ? new LockOperation.Release(id, linger) : new LockOperation.Withdraw(id);
+                pendingOperations.add(end, id).mayWait = standing instanceof Reply.Settled;
             }
         }
     }

@@ -85,13 +85,14 @@ public final class StoreLockClient {
      *
      * @param name the lock
      * @param settings the figures to work by
+     * @param lingering what all lock clients of the process know of their releases
      * @param now the time
      */
-    public StoreLockClient(LockName name, StoreLockSettings settings, long now) {
+    public StoreLockClient(LockName name, StoreLockSettings settings, LingerDeadlines lingering, long now) {
         this.name = name;
         this.settings = settings;
         decoded = DecodedRecord.of(name, LockRecord.ABSENT, Set.of(), settings.limits());
-        claims = new StoreLockClaims(settings, pendingOperations, updates);
+        claims = new StoreLockClaims(settings, pendingOperations, lingering, updates);
         seenAt = now;
         resumeAt = now;
         lookAt = now + settings.pace().holding();
@@ -135,6 +136,16 @@ public final class StoreLockClient {
             claims.addSession(session);
         }
         woken = true;
+    }
+
+    /**
+     * Says whether the claims of a session are looked after here.
+     *
+     * @param session an own session
+     * @return whether it has used the lock, or was woken for it
+     */
+    public boolean knows(String session) {
+        return claims.sessions().contains(session);
     }
 
     /**

@@ -161,8 +161,8 @@ class WorkInDisorderTest {
     private static final class LocalProcess {
         private final World world;
         private final String name;
-        private final StoreLockClient lockClient =
-                new StoreLockClient(NAME, StoreLockSettings.of(SECOND, StateMachineLimits.defaults()), 0);
+        private final StoreLockClient lockClient = new StoreLockClient(
+                NAME, StoreLockSettings.of(SECOND, StateMachineLimits.defaults()), new LingerDeadlines(), 0);
         private final List<ClaimId> asked = new ArrayList<>();
         private final Set<ClaimId> waiting = new TreeSet<>();
         private final Map<ClaimId, String> results = new HashMap<>();

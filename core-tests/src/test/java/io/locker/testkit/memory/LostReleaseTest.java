@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.Release;
@@ -11,6 +12,7 @@ import io.locker.memory.MemoryBackendProvider;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.StoreSessions.WakeListener;
@@ -65,22 +67,25 @@ final class LostReleaseTest {
     }
 
     /** Returns a hold of the same session, which must come to no harm. */
-    private Hold loseARelease() throws InterruptedException {
+    private Hold loseARelease(AcquireOptions options) throws InterruptedException {
         Hold other = locker.lock("other").acquire();
-        Hold hold = locker.lock(NAME.value()).acquire();
+        Hold hold = locker.lock(NAME.value()).acquire(options);
         String held = store.read(NAME).document();
         hold.close();
         time.advance(Duration.ofSeconds(2));
-        Await.always(Duration.ofMillis(200), "the lock is free while the client forgets it", this::isFree);
-        assertThat(store.compareAndSet(new Swap(NAME, 0, held, Swap.Taken.NOTHING, Set.of()))
-                        .applied())
-                .isTrue();
+        LockRecord released = store.read(NAME);
+        Await.always(
+                Duration.ofMillis(200),
+                "nothing is written while the client forgets the lock",
+                () -> store.read(NAME).revision() == released.revision());
+        Swap back = new Swap(NAME, released.revision(), held, Swap.Taken.NOTHING, Set.of());
+        assertThat(store.compareAndSet(back).applied()).isTrue();
         return other;
     }
 
     @Test
     void isMadeAgainWhenTheConnectionIsNew() throws InterruptedException {
-        Hold other = loseARelease();
+        Hold other = loseARelease(AcquireOptions.defaults());
 
         listeners.forEach(WakeListener::gap);
 
@@ -90,7 +95,7 @@ final class LostReleaseTest {
 
     @Test
     void isMadeAgainWhenTheClientSweepsTheLock() throws InterruptedException {
-        Hold other = loseARelease();
+        Hold other = loseARelease(AcquireOptions.defaults());
 
         Await.until("the lock is free", () -> {
             time.advance(Duration.ofSeconds(1));
@@ -98,5 +103,32 @@ final class LostReleaseTest {
         });
 
         assertThat(other.release()).isEqualTo(Release.RELEASED);
+    }
+
+    @Test
+    void isSweptAlsoWhileAnotherSessionTriesTheLock() throws InterruptedException {
+        Hold other = loseARelease(AcquireOptions.defaults());
+        AcquireOptions otherLease = AcquireOptions.defaults().lease(Duration.ofHours(2));
+
+        Await.until("a try gets the lock", () -> {
+            time.advance(Duration.ofMillis(500));
+            return locker.lock(NAME.value()).tryAcquire(otherLease).isPresent();
+        });
+
+        assertThat(other.release()).isEqualTo(Release.RELEASED);
+    }
+
+    @Test
+    void keepsTheRestOfItsLeastTime() throws InterruptedException {
+        loseARelease(AcquireOptions.defaults().holdAtLeast(Duration.ofMinutes(10)));
+        long lost = store.read(NAME).revision();
+
+        listeners.forEach(WakeListener::gap);
+
+        Await.until("the release is made again", () -> store.read(NAME).revision() != lost);
+        time.advance(Duration.ofMinutes(9));
+        assertThat(locker.lock(NAME.value()).tryAcquire()).isEmpty();
+        time.advance(Duration.ofMinutes(1));
+        assertThat(locker.lock(NAME.value()).tryAcquire()).isPresent();
     }
 }

@@ -6,6 +6,7 @@ import io.locker.api.LockName;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LingerDeadlines;
 import io.locker.protocol.LockOperation;
 import io.locker.protocol.StoreLockClient;
 import io.locker.protocol.StoreLockSettings;
@@ -43,7 +44,7 @@ final class CrowdTest {
         final Crowd crowd;
         final int number;
         final ClaimId id;
-        final StoreLockClient lockClient = new StoreLockClient(NAME, SETTINGS, 0);
+        final StoreLockClient lockClient = new StoreLockClient(NAME, SETTINGS, new LingerDeadlines(), 0);
         boolean placed;
         boolean done;
         int trips;
@@ -166,7 +167,7 @@ final class CrowdTest {
         @ValueSource(longs = {1, 2, 3})
         void haveTheirPlacesAfterFewRoundTrips(long seed) {
             Crowd crowd = new Crowd(seed);
-            StoreLockClient holder = new StoreLockClient(NAME, SETTINGS, 0);
+            StoreLockClient holder = new StoreLockClient(NAME, SETTINGS, new LingerDeadlines(), 0);
             ClaimId id = new ClaimId(SessionIdFormat.session(CLIENTS, 1), 1);
             holder.want(
                     new LockOperation.Acquire(

@@ -6,6 +6,7 @@ import io.locker.api.LockName;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
+import io.locker.protocol.LingerDeadlines;
 import io.locker.protocol.LockOperation;
 import io.locker.protocol.StoreLockClient;
 import io.locker.statemachine.Claim;
@@ -41,6 +42,7 @@ final class StoreClientProcess implements CallerProcess {
     private final Trace trace;
     private final List<ClientSession> leases = new ArrayList<>();
     private final Map<LockName, StoreLockClient> lockClients = new LinkedHashMap<>();
+    private final LingerDeadlines lingering = new LingerDeadlines();
     private final Map<ClaimId, Caller> callers = new LinkedHashMap<>();
     /** Until when lock clients look at nothing; only as a planted bug. */
     private final Map<LockName, Long> rests = new LinkedHashMap<>();
@@ -148,7 +150,10 @@ final class StoreClientProcess implements CallerProcess {
         StoreLockClient lockClient = lockClients.get(name);
         if (lockClient == null) {
             lockClient = new StoreLockClient(
-                    name, world.scenario().lockSettings(), host.clock().now());
+                    name,
+                    world.scenario().lockSettings(),
+                    lingering,
+                    host.clock().now());
             lockClients.put(name, lockClient);
         }
         return lockClient;

@@ -1,0 +1,34 @@
+package io.locker.protocol;
+
+import io.locker.statemachine.ClaimId;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Until when the holds linger that a process has released. If a store loses such a release, it is made again with the
+ * time that is left.
+ *
+ * <p>It outlives the lock clients, which share it. Safe for use by several threads.
+ */
+public final class LingerDeadlines {
+    private static final int FEW = 16;
+
+    private final Map<ClaimId, Long> deadlines = new HashMap<>();
+    private int pruneAt = FEW;
+
+    /** Makes one that knows no release. */
+    public LingerDeadlines() {}
+
+    synchronized void add(ClaimId claim, long lingerMicros, long now) {
+        if (deadlines.size() >= pruneAt) {
+            deadlines.values().removeIf(deadline -> deadline - now <= 0);
+            pruneAt = Math.max(FEW, 2 * deadlines.size());
+        }
+        deadlines.put(claim, now + lingerMicros * 1_000);
+    }
+
+    /** How long a hold should still linger; 0 if it should not. */
+    synchronized long microsLeft(ClaimId claim, long now) {
+        return Math.max(0, deadlines.getOrDefault(claim, now) - now) / 1_000;
+    }
+}
