@@ -4,6 +4,7 @@ import io.locker.api.LockName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The locks that a client has used last. A failover may lose the last writes to a store, and with them a release: the
@@ -13,21 +14,32 @@ final class RecentLocks {
     /** Bounds the reads with which each client greets a store that has just come back. */
     static final int MOST = 256;
 
+    private final ReentrantLock guard = new ReentrantLock();
     /** The oldest first. */
     private final Map<LockName, Long> lastUsed = new LinkedHashMap<>();
 
-    synchronized void add(LockName name, long now) {
-        lastUsed.remove(name);
-        lastUsed.put(name, now);
-        if (lastUsed.size() > MOST) {
-            lastUsed.remove(lastUsed.keySet().iterator().next());
+    void add(LockName name, long now) {
+        guard.lock();
+        try {
+            lastUsed.remove(name);
+            lastUsed.put(name, now);
+            if (lastUsed.size() > MOST) {
+                lastUsed.remove(lastUsed.keySet().iterator().next());
+            }
+        } finally {
+            guard.unlock();
         }
     }
 
-    synchronized List<LockName> usedSince(long since) {
-        return lastUsed.entrySet().stream()
-                .filter(entry -> entry.getValue() - since >= 0)
-                .map(Map.Entry::getKey)
-                .toList();
+    List<LockName> usedSince(long since) {
+        guard.lock();
+        try {
+            return lastUsed.entrySet().stream()
+                    .filter(entry -> entry.getValue() - since >= 0)
+                    .map(Map.Entry::getKey)
+                    .toList();
+        } finally {
+            guard.unlock();
+        }
     }
 }

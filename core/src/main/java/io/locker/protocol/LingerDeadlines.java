@@ -3,6 +3,7 @@ package io.locker.protocol;
 import io.locker.statemachine.ClaimId;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Until when the holds linger that a process has released. If a store loses such a release, it is made again with the
@@ -13,22 +14,33 @@ import java.util.Map;
 public final class LingerDeadlines {
     private static final int FEW = 16;
 
+    private final ReentrantLock guard = new ReentrantLock();
     private final Map<ClaimId, Long> deadlines = new HashMap<>();
     private int pruneAt = FEW;
 
     /** Makes one that knows no release. */
     public LingerDeadlines() {}
 
-    synchronized void add(ClaimId claim, long lingerMicros, long now) {
-        if (deadlines.size() >= pruneAt) {
-            deadlines.values().removeIf(deadline -> deadline - now <= 0);
-            pruneAt = Math.max(FEW, 2 * deadlines.size());
+    void add(ClaimId claim, long lingerMicros, long now) {
+        guard.lock();
+        try {
+            if (deadlines.size() >= pruneAt) {
+                deadlines.values().removeIf(deadline -> deadline - now <= 0);
+                pruneAt = Math.max(FEW, 2 * deadlines.size());
+            }
+            deadlines.put(claim, now + lingerMicros * 1_000);
+        } finally {
+            guard.unlock();
         }
-        deadlines.put(claim, now + lingerMicros * 1_000);
     }
 
     /** How long a hold should still linger; 0 if it should not. */
-    synchronized long microsLeft(ClaimId claim, long now) {
-        return Math.max(0, deadlines.getOrDefault(claim, now) - now) / 1_000;
+    long microsLeft(ClaimId claim, long now) {
+        guard.lock();
+        try {
+            return Math.max(0, deadlines.getOrDefault(claim, now) - now) / 1_000;
+        } finally {
+            guard.unlock();
+        }
     }
 }
