@@ -114,8 +114,7 @@ final class ServiceClientTest {
             assertThat(a.commands(Command.Withdraw.class)).isNotEmpty();
         }
 
-        @Test
-        void aWithdrawnClaimDoesNotComeBackWithARepeatedRequest() {
+        private ClaimId withdrawBeforeHearingOfARefusal() {
             open();
             a.deaf = true;
             a.answersOtherwise.put(Command.Acquire.class, id -> new Failed(id, later));
@@ -123,6 +122,12 @@ final class ServiceClientTest {
             service.settle();
             a.answersOtherwise.clear();
             a.serviceClient.want(LOCK, new LockOperation.Withdraw(claim), service.now);
+            return claim;
+        }
+
+        @Test
+        void aWithdrawnClaimDoesNotComeBackWithARepeatedRequest() {
+            ClaimId claim = withdrawBeforeHearingOfARefusal();
             a.deaf = false;
             service.pass(MOMENT);
 
@@ -133,13 +138,7 @@ final class ServiceClientTest {
 
         @Test
         void aWithdrawalThatOvertookItsClaimIsMadeAnew() {
-            open();
-            a.deaf = true;
-            a.answersOtherwise.put(Command.Acquire.class, id -> new Failed(id, later));
-            ClaimId claim = a.acquire("a1");
-            service.settle();
-            a.answersOtherwise.clear();
-            a.serviceClient.want(LOCK, new LockOperation.Withdraw(claim), service.now);
+            ClaimId claim = withdrawBeforeHearingOfARefusal();
             service.settle();
             a.disconnect();
             a.deaf = false;

@@ -32,10 +32,11 @@ import org.junit.jupiter.api.Test;
 final class LostReleaseTest {
     private static final LockName NAME = new LockName("orders/42");
 
+    private final String address = "memory:" + UUID.randomUUID();
     private final VirtualTime time = new VirtualTime();
     private final List<WakeListener> listeners = new CopyOnWriteArrayList<>();
-    private final StoreBackend store = (StoreBackend) new MemoryBackendProvider()
-            .open(new OpenRequest(BackendUri.parse("memory:" + UUID.randomUUID()), Duration.ofSeconds(5), time));
+    private final StoreBackend store = (StoreBackend)
+            new MemoryBackendProvider().open(new OpenRequest(BackendUri.parse(address), Duration.ofSeconds(5), time));
     private final Locker locker = Locker.using(
             storeThatShowsItsListeners(),
             LockerOptions.defaults().withTime(time).withLease(Duration.ofHours(1)));
@@ -103,6 +104,24 @@ final class LostReleaseTest {
         });
 
         assertThat(other.release()).isEqualTo(Release.RELEASED);
+    }
+
+    @Test
+    void isMadeAgainWhenAFirstWaiterComes() throws Exception {
+        loseARelease(AcquireOptions.defaults());
+
+        try (Locker waiter = Locker.open(address, LockerOptions.defaults().withTime(time))) {
+            assertThat(Await.get(waiter.lock(NAME.value()).acquireAsync()).isValid())
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void isMadeAgainWhenItsClientTakesTheLock() throws Exception {
+        loseARelease(AcquireOptions.defaults());
+
+        assertThat(Await.get(locker.lock(NAME.value()).acquireAsync()).isValid())
+                .isTrue();
     }
 
     @Test
