@@ -3,6 +3,8 @@ package io.locker.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.api.LockName;
+import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.etcd.proto.KeyValue;
 import io.locker.etcd.proto.OperationResult;
 import io.locker.etcd.proto.RangeResponse;
@@ -35,7 +37,17 @@ class EtcdFuzzTest {
         } catch (IllegalArgumentException e) {
             RefusalChecks.check(e);
         }
-        EtcdLockKeys.lockName(text).ifPresent(name -> assertThat(text).startsWith(name.value()));
+        EtcdWakeUp.deliver(text, bytes.length % 3, new WakeListener() {
+            @Override
+            public void wake(LockName name) {
+                assertThat(text).startsWith(name.value());
+            }
+
+            @Override
+            public void gap() {
+                throw new AssertionError("A value reports no gap.");
+            }
+        });
         assertThat(EtcdException.ofCall(Status.UNKNOWN.withDescription(text))).hasMessageMatching("[A-Z].*\\.");
     }
 

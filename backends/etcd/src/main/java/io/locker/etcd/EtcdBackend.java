@@ -53,6 +53,12 @@ final class EtcdBackend implements StoreBackend {
     /** A post with ordered ids contains its writes twice, so a larger one uses only unordered ids. */
     private static final int MAX_ORDERED_POST_BYTES = 20_000;
 
+    /** Each wake-up repeats the document, so a swap whose copies would be longer sends plain wake-ups. */
+    private static final int MAX_CARRIED_CHARACTERS = 4_000;
+
+    /** With more sessions to wake, or more requests to take, a swap has no room to describe its inbox. */
+    private static final int MAX_CARRIED_OPERATIONS = 8;
+
     private final EtcdClient client;
     private final String locks;
     private final EtcdTxnBatcher batcher;
@@ -97,7 +103,7 @@ final class EtcdBackend implements StoreBackend {
         return bounds.with(
                 locks + name.value(),
                 keys -> {
-                    TxnRequest txn = postTxn(keys, requests, sessions.wakeUps(name, wake));
+                    TxnRequest txn = postTxn(keys, requests, sessions.wakeUps(name.value(), wake));
                     return keys.record(batcher.commit(txn, changed(keys, wake), client.deadline())
                             .response());
                 },
@@ -191,7 +197,7 @@ final class EtcdBackend implements StoreBackend {
     }
 
     private List<Operation> operations(EtcdLockKeys keys, Swap swap) {
-        List<Operation> writes = new ArrayList<>(sessions.wakeUps(swap.name(), swap.wake()));
+        List<Operation> writes = new ArrayList<>(wakeUps(keys, swap));
         swap.taken().ids().forEach(id -> writes.add(delete(keys.request(id))));
         if (!swap.taken().ids().isEmpty()) {
             writes.add(delete(keys.inboxMarker()));
@@ -203,6 +209,26 @@ final class EtcdBackend implements StoreBackend {
             operations.addAll(keys.getInbox());
         }
         return operations;
+    }
+
+    /** Wakes sessions with the new document, and tells them whether the swap has taken the whole inbox. */
+    private List<Operation> wakeUps(EtcdLockKeys keys, Swap swap) {
+        String document = swap.document();
+        Set<String> wake = swap.wake();
+        if (document == null
+                || wake.isEmpty()
+                || wake.size() > MAX_CARRIED_OPERATIONS
+                || (long) document.length() * wake.size() > MAX_CARRIED_CHARACTERS) {
+            return sessions.wakeUps(swap.name().value(), wake);
+        }
+        List<Operation> asKnown = sessions.wakeUps(EtcdWakeUp.carrying(swap.name(), document, swap.taken().all()), wake);
+        if (swap.taken().all() || swap.taken().ids().size() > MAX_CARRIED_OPERATIONS) {
+            return asKnown;
+        }
+        return List.of(EtcdRequests.nested(txn(
+                inboxFits(keys, new Taken(swap.taken().ids(), true)),
+                sessions.wakeUps(EtcdWakeUp.carrying(swap.name(), document, true), wake),
+                asKnown)));
     }
 
     /** The key of the document stands for all keys of its lock. */

@@ -104,6 +104,11 @@ final class EtcdClient implements AutoCloseable {
         return revisions.highest();
     }
 
+    /** Records the revision of a watch's event, from which a token may come. An event may be late. */
+    void observeEvent(long revision) {
+        revisions.observe(0, revision);
+    }
+
     /** Returns the Raft term of a recent response. The cluster may have moved on since. */
     long lastTerm() {
         return lastTerm;

@@ -89,7 +89,7 @@ record EtcdLockKeys(String document, String lowerBound) {
 
     /** Makes the record of a document, with the requests that a range found. */
     LockRecord record(@Nullable String text, long revision, List<KeyValue> found) {
-        if (text != null && (revision <= 0 || revision >= REVISION_LIMIT)) {
+        if (text != null && !fitsToken(revision)) {
             throw BackendUnavailableException.lasting(
                     "The revision of this etcd does not fit into a token; use another cluster. revision=" + revision,
                     null);
@@ -102,6 +102,10 @@ record EtcdLockKeys(String document, String lowerBound) {
                 .map(entry -> new InboxEntry(entry.getKey().toStringUtf8().substring(prefix.length()), entry.getValue().toStringUtf8()))
                 .toList();
         return new LockRecord(text == null ? 0 : revision, 0, text, inbox, 0);
+    }
+
+    static boolean fitsToken(long revision) {
+        return revision > 0 && revision < REVISION_LIMIT;
     }
 
     /** Returns the lock that a text names up to its first control character; empty if it names none. */

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Sessions in etcd: each is a lease with one key on it, and lives as long as that key does. A writer wakes a session by
- * putting the name of a lock into the key, which the session watches.
+ * putting an {@link EtcdWakeUp} into the key, which the session watches.
  */
 final class EtcdSessions implements StoreSessions {
     /** Keeps a transaction small. Sessions beyond that find the change when they poll. */
@@ -55,11 +55,11 @@ final class EtcdSessions implements StoreSessions {
     }
 
     /** Returns the operations that wake sessions when their transaction commits. */
-    List<Operation> wakeUps(LockName name, Set<String> sessions) {
+    List<Operation> wakeUps(String wakeUp, Set<String> sessions) {
         return sessions.stream()
                 .limit(MAX_WAKE_UPS)
                 .map(session ->
-                        EtcdRequests.putIfPresent(key(session), name.value().getBytes(UTF_8)))
+                        EtcdRequests.putIfPresent(key(session), wakeUp.getBytes(UTF_8)))
                 .toList();
     }
 

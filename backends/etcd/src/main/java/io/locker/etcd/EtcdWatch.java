@@ -82,7 +82,9 @@ final class EtcdWatch {
             listener.gap();
         }
         for (WatchResponse.Event event : message.getEventsList()) {
-            EtcdLockKeys.lockName(event.getKv().getValue().toStringUtf8()).ifPresent(listener::wake);
+            long revision = event.getKv().getModRevision();
+client.observeEvent(revision);
+EtcdWakeUp.deliver(event.getKv().getValue().toStringUtf8(), revision, listener);
         }
     }
 

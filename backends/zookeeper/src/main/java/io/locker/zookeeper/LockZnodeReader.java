@@ -1,5 +1,7 @@
 package io.locker.zookeeper;
 
+import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.ZooKeeper;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import java.util.ArrayList;
@@ -66,6 +68,43 @@ final class LockZnodeReader {
         return complete(path, found, posted, commit.millis(), deadline);
     }
 
+    /**
+     * Reads a lock from the connected server without a write, and without blocking. The time in its record is that of
+     * its last swap. The result is {@link LockZnode#ABSENT} also if a read fails, or another swap gets in between.
+     */
+    CompletableFuture<LockZnode> fetch(ZooKeeper client, String path) {
+        return send(client, reads(path)).thenCompose(found -> {
+            if (found.size() != 2
+                    || !(found.get(0) instanceof OpResult.GetDataResult data)
+                    || !(found.get(1) instanceof OpResult.GetChildrenResult children)) {
+                return CompletableFuture.completedFuture(LockZnode.ABSENT);
+            }
+            List<String> ids = LockZnode.requests(path, children.getChildren());
+            Map<String, InboxEntry> known = known(path, List.of());
+            List<Op> unknown = unknown(path, ids, known);
+            if (unknown.size() > ZooKeeperConnection.READS_PER_REQUEST) {
+                return CompletableFuture.completedFuture(LockZnode.ABSENT);
+            }
+            return send(client, unknown).thenApply(results -> {
+                List<InboxEntry> inbox = inbox(ids, known, requests(unknown, results).getOrDefault(path, List.of()));
+                return inbox.size() == ids.size()
+                        ? remember(path, LockZnode.parse(path, ZnodeLayout.text(data.getData()), data.getStat(), inbox, 0))
+                        : LockZnode.ABSENT;
+            });
+        });
+    }
+
+    /** Completes on the event thread; without results if no answer came. */
+    private static CompletableFuture<List<OpResult>> send(ZooKeeper client, List<Op> reads) {
+        CompletableFuture<List<OpResult>> results = new CompletableFuture<>();
+        if (reads.isEmpty()) {
+            results.complete(List.of());
+        } else {
+            ZooKeeperConnection.multi(client, reads, reply -> results.complete(reply.results()));
+        }
+        return results;
+    }
+
     /** Reads many locks from the connected server: first all znodes, then all requests that are not known yet. */
     List<LockRecord> readAll(List<String> paths, long nowMillis, long deadline) {
         List<OpResult> found = connection.read(
@@ -79,7 +118,7 @@ final class LockZnodeReader {
                 ids.forEach(id -> unknown.add(Op.getData(path + "/" + id)));
             }
         }
-        Map<String, List<InboxEntry>> requests = readRequests(unknown, deadline);
+        Map<String, List<InboxEntry>> requests = requests(unknown, connection.read(unknown, deadline));
         List<LockRecord> records = new ArrayList<>();
         for (int i = 0; i < paths.size(); i++) {
             List<InboxEntry> known = requests.getOrDefault(paths.get(i), List.of());
@@ -90,10 +129,9 @@ final class LockZnodeReader {
     }
 
     /** Returns the requests that still exist, by the path of their lock. */
-    private Map<String, List<InboxEntry>> readRequests(List<Op> reads, long deadline) {
+    private static Map<String, List<InboxEntry>> requests(List<Op> reads, List<OpResult> results) {
         Map<String, List<InboxEntry>> requests = new HashMap<>();
-        List<OpResult> results = connection.read(reads, deadline);
-        for (int i = 0; i < reads.size(); i++) {
+        for (int i = 0; i < results.size(); i++) {
             if (results.get(i) instanceof OpResult.GetDataResult data) {
                 String path = reads.get(i).getPath();
                 String lock = ZnodeLayout.parent(path);
@@ -125,14 +163,24 @@ final class LockZnodeReader {
 
     /** A request never changes, so each is read once. One that a swap took meanwhile is missing from the result. */
     private List<InboxEntry> readInbox(String path, List<String> ids, List<InboxEntry> posted, long deadline) {
+        Map<String, InboxEntry> known = known(path, posted);
+        List<Op> unknown = unknown(path, ids, known);
+        return inbox(ids, known, requests(unknown, connection.read(unknown, deadline)).getOrDefault(path, List.of()));
+    }
+
+    private Map<String, InboxEntry> known(String path, List<InboxEntry> posted) {
         Map<String, InboxEntry> known = new HashMap<>();
         lastSeen(path).record().inbox().forEach(entry -> known.put(entry.id(), entry));
         posted.forEach(entry -> known.put(entry.id(), entry));
-        List<Op> unknown = ids.stream()
-                .filter(id -> !known.containsKey(id))
-                .map(id -> Op.getData(path + "/" + id))
-                .toList();
-        readRequests(unknown, deadline).getOrDefault(path, List.of()).forEach(entry -> known.put(entry.id(), entry));
+        return known;
+    }
+
+    private static List<Op> unknown(String path, List<String> ids, Map<String, InboxEntry> known) {
+        return ids.stream().filter(id -> !known.containsKey(id)).map(id -> Op.getData(path + "/" + id)).toList();
+    }
+
+    private static List<InboxEntry> inbox(List<String> ids, Map<String, InboxEntry> known, List<InboxEntry> read) {
+        read.forEach(entry -> known.put(entry.id(), entry));
         return ids.stream()
                 .filter(known::containsKey)
                 .map(id -> Objects.requireNonNull(known.get(id)))

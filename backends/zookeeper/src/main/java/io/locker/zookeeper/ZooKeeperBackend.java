@@ -57,7 +57,7 @@ final class ZooKeeperBackend implements StoreBackend {
         transactions = new ZooKeeperTxnBatcher(connection, layout, time);
         LockZnodeReader reader = new LockZnodeReader(connection);
         root = new ZooKeeperRoot(connection, transactions, layout, reader);
-        ZooKeeperWakeUps wakeUps = new ZooKeeperWakeUps(connection, layout, this::inBackground);
+        ZooKeeperWakeUps wakeUps = new ZooKeeperWakeUps(connection, layout, reader, transactions, this::inBackground);
         store = new ZooKeeperRecordStore(transactions, layout, reader, wakeUps);
         sessions = new ZooKeeperSessions(connection, transactions, layout, wakeUps, root);
         connection.onConnected(() -> inBackground(() -> wakeUps.resubscribe(connection.client(connection.deadline()))));

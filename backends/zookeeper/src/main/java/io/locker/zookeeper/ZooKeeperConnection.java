@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * has lost data would reject it forever.
  */
 final class ZooKeeperConnection implements AutoCloseable {
-    private static final int READS_PER_REQUEST = 200;
+    static final int READS_PER_REQUEST = 200;
 
     /** A younger client reconnects by itself, with pauses, so a server that drops every connection is not flooded. */
     private static final long MIN_AGE_TO_REPLACE = TimeUnit.SECONDS.toNanos(1);

@@ -62,7 +62,7 @@ final class ZooKeeperRecordStore {
             }
             int firstRequest = ops.size();
             requests.forEach(request -> ops.add(layout.create(prefix, request, CreateMode.PERSISTENT_SEQUENTIAL)));
-            ops.addAll(wakeUps.operations(name, wake));
+            ops.addAll(wakeUps.ofPost(name, wake));
             Optional<Commit> commit = transactions.commitAndRead(ops, LockZnodeReader.reads(path), deadline);
             if (commit.isPresent()) {
                 List<InboxEntry> posted =
@@ -163,7 +163,7 @@ final class ZooKeeperRecordStore {
     }
 
     private List<Op> takeAndWake(String path, Swap swap) {
-        List<Op> ops = new ArrayList<>(wakeUps.operations(swap.name(), swap.wake()));
+        List<Op> ops = new ArrayList<>(wakeUps.ofSwap(swap.name(), swap.wake()));
         swap.taken().ids().forEach(id -> ops.add(Op.delete(path + "/" + id, ANY_VERSION)));
         return ops;
     }

@@ -125,6 +125,11 @@ final class ZooKeeperTxnBatcher {
         return clock.estimate().orElseGet(() -> barrier(deadline).time());
     }
 
+    /** Records a zxid from which a token may come, though no write of this client has shown it. */
+    void observeRead(long zxid) {
+        revisions.observe(0, zxid);
+    }
+
     /** If ZooKeeper has lost data, writes to the clock until the zxid is above all that this client has seen. */
     void catchUp(long deadline) {
         AtomicBoolean probed = new AtomicBoolean();

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A writer creates {@code wake/SESSION/LOCK} and deletes it in the same transaction. The session has a persistent
  * recursive watch there, and learns the lock from the path of the event. So a wake-up leaves nothing behind, and does
  * not fail if the session is dead.
+ *
+ * <p>After a swap, the session fetches the record from its server, which has applied that swap. This takes no write, and
+ * so no flush. A post also sets the data of the znode in between, which tells the session that there is no new record.
  */
 final class ZooKeeperWakeUps {
     /** The part of a transaction that wake-ups may fill. Sessions beyond it find the change when they poll. */
@@ -30,27 +33,41 @@ final class ZooKeeperWakeUps {
 
     private final ZooKeeperConnection connection;
     private final ZnodeLayout layout;
+    private final LockZnodeReader reader;
+    private final ZooKeeperTxnBatcher transactions;
     private final Executor background;
     private final Map<String, SessionWatcher> watchers = new ConcurrentHashMap<>();
 
-    ZooKeeperWakeUps(ZooKeeperConnection connection, ZnodeLayout layout, Executor background) {
+    ZooKeeperWakeUps(ZooKeeperConnection connection, ZnodeLayout layout, LockZnodeReader reader, ZooKeeperTxnBatcher transactions, Executor background) {
         this.connection = connection;
         this.layout = layout;
+        this.reader = reader;
+        this.transactions = transactions;
         this.background = background;
     }
 
-    /** Returns the operations that wake sessions when their transaction commits. */
-    List<Op> operations(LockName name, Set<String> sessions) {
+    /** Returns the operations that wake sessions when a swap commits. */
+    List<Op> ofSwap(LockName name, Set<String> sessions) {
+        return operations(name, sessions, false);
+    }
+
+    /** Returns the operations that wake sessions when a post commits. */
+    List<Op> ofPost(LockName name, Set<String> sessions) {
+        return operations(name, sessions, true);
+    }
+
+    private List<Op> operations(LockName name, Set<String> sessions, boolean isPost) {
         List<Op> ops = new ArrayList<>();
         long bytes = 0;
         for (String session : sessions) {
             String parent = layout.wakeUps(session);
             String path = parent + "/" + ZnodeLayout.encode(name.value());
-            List<Op> wakeUp = List.of(
-                    layout.createEmpty(parent),
-                    layout.createEmpty(path),
-                    Op.delete(path, ZnodeLayout.ANY_VERSION),
-                    Op.delete(parent, ZnodeLayout.ANY_VERSION));
+            List<Op> wakeUp = new ArrayList<>(List.of(layout.createEmpty(parent), layout.createEmpty(path)));
+            if (isPost) {
+                wakeUp.add(Op.setData(path, new byte[0], ZnodeLayout.ANY_VERSION));
+            }
+            wakeUp.add(Op.delete(path, ZnodeLayout.ANY_VERSION));
+            wakeUp.add(Op.delete(parent, ZnodeLayout.ANY_VERSION));
             bytes += ZooKeeperTxnBatcher.bytes(wakeUp);
             if (bytes > MAX_BYTES) {
                 break;
@@ -86,6 +103,7 @@ final class ZooKeeperWakeUps {
         private final String path;
         private final WakeListener listener;
         private volatile @Nullable ZooKeeper addedTo;
+        private volatile boolean isPost;
 
         SessionWatcher(String path, WakeListener listener) {
             this.path = path;
@@ -111,10 +129,35 @@ final class ZooKeeperWakeUps {
 
         @Override
         public void process(WatchedEvent event) {
-            if (event.getType() == Event.EventType.NodeCreated
-                    && !event.getPath().equals(path)) {
-                ZnodeLayout.decode(event.getPath().substring(path.length() + 1))
-                        .ifPresent(name -> background.execute(() -> listener.wake(name)));
+            switch (event.getType()) {
+                case NodeCreated -> isPost = false;
+                case NodeDataChanged -> isPost = true;
+                case NodeDeleted -> {
+                    if (!event.getPath().equals(path)) {
+                        ZnodeLayout.decode(event.getPath().substring(path.length() + 1)).ifPresent(this::deliver);
+                    }
+                }
+                default -> {}
+            }
+        }
+
+        private void deliver(LockName name) {
+            ZooKeeper client = addedTo;
+            if (isPost || client == null) {
+                background.execute(() -> listener.wake(name));
+                return;
+            }
+            CompletableFuture<?> unused = reader.fetch(client, layout.lock(name))
+                    .whenCompleteAsync((znode, failure) -> deliver(name, failure == null ? znode : LockZnode.ABSENT), background);
+        }
+
+        /** Without a document, the client reads the lock itself, and so learns of any failure. */
+        private void deliver(LockName name, LockZnode znode) {
+            if (znode.record().document() == null) {
+                listener.wake(name);
+            } else {
+                transactions.observeRead(znode.record().revision());
+                listener.wake(name, znode.record(), true);
             }
         }
     }
