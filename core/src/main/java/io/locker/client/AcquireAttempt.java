@@ -172,7 +172,7 @@ final class AcquireAttempt {
     }
 
     private void send() {
-        client.refuseIfClosed(nameField());
+        client.refuseIfClosed(request.name());
         request.requireSupport(client.context());
         BackendAdapter adapter = client.adapterOf(request.name());
         SessionDriver session = client.sessions().open(adapter, client.context().leaseOf(request.options()));

@@ -344,12 +344,18 @@ public final class LockClient implements AutoCloseable {
         }
     }
 
+    void refuseIfClosed(LockName name) {
+        if (isClosed()) {
+            refuseIfClosed(" name=" + name.value());
+        }
+    }
+
     LockInfo inspect(LockName name) {
-        refuseIfClosed(" name=" + name.value());
+        refuseIfClosed(name);
         try {
             return adapterOf(name).inspect(name);
         } catch (LockException e) {
-            refuseIfClosed(" name=" + name.value());
+            refuseIfClosed(name);
             throw LockFailureTranslator.about("name=" + name.value(), e);
         }
     }

@@ -39,10 +39,15 @@ final class CombiningMutex {
 
     /** Does something now that gives nothing. */
     void with(Runnable act) {
-        Runnable unused = with(() -> {
+        lock.lock();
+        try {
+            doPosted();
             act.run();
-            return act;
-        });
+            afterwards.run();
+        } finally {
+            lock.unlock();
+            doPostedIfFree();
+        }
     }
 
     /** Does something soon: on this thread, or on the one that has the guard. It must not fail. */

@@ -65,6 +65,7 @@ final class StoreAdapter implements BackendAdapter {
     private final LingerDeadlines lingering = new LingerDeadlines();
     private final TokenFloor tokenFloor;
     private final BatchPoller poller;
+    private final IdleDrivers idleDrivers;
     private final IdleStoreSuspender suspender;
 
     /** When the store last applied a write while the client was closing. */
@@ -90,6 +91,7 @@ final class StoreAdapter implements BackendAdapter {
                         Math.min(limits.lock().claims(), Math.max(2, room)),
                         store.capabilities().maxDocument())));
         lockSettings = store.capabilities().has(Capability.PUSH) ? woken : woken.withoutWakeUps();
+        idleDrivers = new IdleDrivers(client, lockSettings.pace().keep());
         suspender = new IdleStoreSuspender(client, store, this::hasSessions);
         suspender.markUsed(); // opening the store may have connected it
     }
@@ -108,6 +110,10 @@ final class StoreAdapter implements BackendAdapter {
 
     BatchPoller poller() {
         return poller;
+    }
+
+    IdleDrivers idleDrivers() {
+        return idleDrivers;
     }
 
     /** A batch waits for a timer, so a test clock would have to advance further for the same result. */
@@ -397,6 +403,7 @@ final class StoreAdapter implements BackendAdapter {
     public void close() {
         // The store itself is closed by the client.
         sweep.close();
+        idleDrivers.close();
         suspender.close();
         drivers.values().forEach(StoreLockDriver::close);
     }

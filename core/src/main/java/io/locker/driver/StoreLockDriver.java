@@ -50,6 +50,8 @@ final class StoreLockDriver implements ClaimDriver {
     private boolean inBatch;
     /** Whether the last batch could not replace the due poll. */
     private boolean pollsAlone;
+    /** Whether {@link IdleDrivers} will call {@link #onIdleCheck}. */
+    private boolean awaitsIdleCheck;
 
     private @Nullable CompletableFuture<Boolean> answered;
     private TimeSource.@Nullable Timer timer;
@@ -219,7 +221,7 @@ final class StoreLockDriver implements ClaimDriver {
                 return false;
             }
             long now = time.nanos();
-            boolean work = lockClient.due(now) - now <= 0;
+            boolean work = lockClient.hasWork(now) && lockClient.due(now) - now <= 0;
             if (!work) {
                 scheduleNext(now);
             }
@@ -301,28 +303,50 @@ final class StoreLockDriver implements ClaimDriver {
         }
     }
 
-    /** Sets the timer for the next due request, or drops this driver if it is idle. */
+    /** Sets the timer for the next due request. A driver without work has no timer, and is dropped now or soon. */
     private void scheduleNext(long now) {
-        if (lockClient.isIdle(now) && handles.isEmpty()) {
+        if (lockClient.hasWork(now)) {
+            setTimer(lockClient.due(now));
+        } else if (lockClient.isIdle(now) && handles.isEmpty()) {
             drop();
-            return;
-        }
-        long due = lockClient.due(now);
-        if (timer == null || due - timerAt < 0) {
-            if (timer != null) {
-                timer.cancel();
+        } else {
+            cancelTimer();
+            if (!awaitsIdleCheck) {
+                awaitsIdleCheck = true;
+                adapter.idleDrivers().add(this);
             }
+        }
+    }
+
+    /** Drops this driver if it has been idle for long enough. */
+    void onIdleCheck() {
+        mutex.with(() -> {
+            awaitsIdleCheck = false;
+            long now = time.nanos();
+            if (!dropped && !lockClient.hasWork(now)) {
+                scheduleNext(now);
+            }
+        });
+    }
+
+    private void setTimer(long due) {
+        if (timer == null || due - timerAt < 0) {
+            cancelTimer();
             timerAt = due;
             timer = time.at(due, this::onTimer);
         }
     }
 
-    private void drop() {
-        dropped = true;
+    private void cancelTimer() {
         if (timer != null) {
             timer.cancel();
             timer = null;
         }
+    }
+
+    private void drop() {
+        dropped = true;
+        cancelTimer();
         adapter.drop(lockClient.name(), this);
     }
 

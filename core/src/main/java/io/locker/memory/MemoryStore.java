@@ -7,9 +7,7 @@ import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,7 +46,13 @@ final class MemoryStore {
 
     /** The order of names, which is that of their bytes in UTF-8. */
     private static int byCodePoints(String one, String other) {
-        return Arrays.compareUnsigned(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+        int common = Math.min(one.length(), other.length());
+        for (int i = 0; i < common; i++) {
+            if (one.charAt(i) != other.charAt(i)) {
+                return Integer.compare(one.codePointAt(i), other.codePointAt(i));
+            }
+        }
+        return one.length() - other.length();
     }
 
     LockRecord read(LockName name, long now) {
@@ -117,6 +121,9 @@ final class MemoryStore {
     }
 
     private List<WakeListener> listeners(Set<String> wake) {
+        if (wake.isEmpty()) {
+            return List.of();
+        }
         return sessions.entrySet().stream()
                 .filter(entry -> wake.contains(entry.getKey()))
                 .map(entry -> entry.getValue().listener)

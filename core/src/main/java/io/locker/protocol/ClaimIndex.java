@@ -3,6 +3,7 @@ package io.locker.protocol;
 import io.locker.api.LockName;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The claims of a process: found as the backend knows them, as their owners know them, and by their lock. */
@@ -65,13 +67,26 @@ final class ClaimIndex<C extends ProcessWideClaim> {
         return byLock.getOrDefault(name, Set.of());
     }
 
-    /** The claims in the order in which they came; changes with them. */
+    boolean isEmpty() {
+        return byPlace.isEmpty();
+    }
+
+    boolean any(Predicate<C> test) {
+        for (C claim : byPlace.values()) {
+            if (test.test(claim)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The claims in the order in which they came; changes with them. The caller must not change it. */
     Collection<C> present() {
-        return Collections.unmodifiableCollection(byPlace.values());
+        return byPlace.values();
     }
 
     /** The claims as they are now. */
     List<C> all() {
-        return List.copyOf(byPlace.values());
+        return byPlace.isEmpty() ? Collections.emptyList() : new ArrayList<>(byPlace.values());
     }
 }

@@ -54,7 +54,8 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
                 && Objects.equals(other.document(), record.document());
     }
 
-    private static DecodedRecord of(LockState written, LockRecord record, Set<String> dead, StateMachineLimits limits) {
+    /** Reads a record whose document is already known as {@code written}. */
+    static DecodedRecord of(LockState written, LockRecord record, Set<String> dead, StateMachineLimits limits) {
         if (isSettled(written, record, dead)) {
             return new DecodedRecord(record, written, written, false);
         }

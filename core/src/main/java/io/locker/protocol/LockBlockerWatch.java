@@ -29,7 +29,7 @@ final class LockBlockerWatch {
 
     /** Nothing here is at the store, as far as is known. */
     boolean isEmpty() {
-        return claims.present().isEmpty();
+        return claims.isEmpty();
     }
 
     /** The claims that hold the lock. */
@@ -40,13 +40,12 @@ final class LockBlockerWatch {
     }
 
     boolean anyWaits() {
-        return claims.present().stream().anyMatch(ProcessWideClaim::waits);
+        return claims.any(ProcessWideClaim::waits);
     }
 
     /** Whether a ticket lies in the inbox, whose number the next write settles. */
     boolean awaitsNumber(DecodedRecord decoded) {
-        return claims.present().stream()
-                .anyMatch(claim -> claim.awaitsNumber()
+        return claims.any(claim -> claim.awaitsNumber()
                         && decoded.coming().standing(claim.id) instanceof Reply.Queued
                         && decoded.written().standing(claim.id) instanceof Reply.Unknown);
     }

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 
 /** What a lock client has to get done at the store, in the order in which it came up. */
 final class PendingOperations {
-    private final List<PendingOperation> open = new ArrayList<>();
+    private final List<PendingOperation> open = new ArrayList<>(2);
     /** The number of the last ask. */
     private long asks;
 
@@ -74,7 +74,12 @@ final class PendingOperations {
     }
 
     boolean any(Predicate<PendingOperation> what) {
-        return open.stream().anyMatch(what);
+        for (int i = 0; i < open.size(); i++) {
+            if (what.test(open.get(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether one is about a claim. */

@@ -3,6 +3,7 @@ package io.locker.protocol;
 import io.locker.internal.SharedResult;
 import io.locker.internal.TextSize;
 import io.locker.protocol.PendingOperation.RequiredStep;
+import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
@@ -36,6 +37,8 @@ final class PlannedWrite {
     private final OperationContext context;
     private final List<PlannedOperation> steps;
     private final RequiredStep need;
+    /** The document that {@link #swap} has encoded. */
+    private @Nullable String document;
 
     /** One of the operations, in their order. */
     static final class PlannedOperation {
@@ -162,8 +165,8 @@ final class PlannedWrite {
     }
 
     private boolean any(Predicate<PlannedOperation> what) {
-        for (PlannedOperation step : steps) {
-            if (what.test(step)) {
+        for (int i = 0; i < steps.size(); i++) {
+            if (what.test(steps.get(i))) {
                 return true;
             }
         }
@@ -213,8 +216,21 @@ final class PlannedWrite {
     /** The write that makes the lock as drafted, and wakes whom it concerns. */
     Swap swap(Set<String> own) {
         dropExcessWork();
-        String document = state.isIdle() ? null : LockDocumentCodec.encode(packed());
+        document = state.isIdle() ? null : LockDocumentCodec.encode(packed());
         return new Swap(state.name(), decoded.record().revision(), document, taken(), sessionsToWake(own));
+    }
+
+    /**
+     * Returns the lock in a record that has this write's document, which the client then need not parse. Returns null
+     * for any other record, and if the document has notes, which may be packed.
+     */
+    @Nullable
+    LockState writtenIn(LockRecord record) {
+        if (document == null || !document.equals(record.document()) || !state.hasNoNotes()) {
+            return null;
+        }
+        state.stamp(record.revision(), record.writtenAt());
+        return state;
     }
 
     /** The write as a release that a crash may undo without harm; null if it does more than end the only hold. */
@@ -266,7 +282,7 @@ final class PlannedWrite {
     private Set<String> sessionsToWake(Set<String> own) {
         Set<String> wake = new HashSet<>();
         for (Grant grant : state.grants()) {
-            if (grant.isOpen()) {
+            if (grant.isOpen() && !own.contains(session(grant.claim().id()))) {
                 wake.add(session(grant.claim().id()));
             }
         }
@@ -276,7 +292,7 @@ final class PlannedWrite {
             }
         }
         wake.removeAll(own);
-        return wake;
+        return wake.isEmpty() ? Set.of() : wake;
     }
 
     /** The requests of the operations that a post does for. */

@@ -55,7 +55,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
 
     /** Returns whether this process has no claims. */
     public final boolean isEmpty() {
-        return index.present().isEmpty();
+        return index.isEmpty();
     }
 
     /** Returns the known number of claims ahead of a caller; 0 if it is not waiting. */

@@ -8,8 +8,10 @@ import io.locker.internal.Backoff;
 import io.locker.spi.LockRecord;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
+import io.locker.statemachine.LockState;
 import io.locker.statemachine.UnreadableDataException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -47,7 +49,7 @@ public final class StoreLockClient {
     private final StoreLockSettings settings;
     private final StoreLockClaims claims;
     private final PendingOperations pendingOperations = new PendingOperations();
-    private final List<ClaimUpdate> updates = new ArrayList<>();
+    private final List<ClaimUpdate> updates = new ArrayList<>(2);
     private final Set<String> dead = new TreeSet<>();
 
     /** This client's ended sessions that may have left claims. The store may consider them alive a little longer. */
@@ -305,7 +307,7 @@ public final class StoreLockClient {
         acceptRecord(
                 response instanceof BackendResponse.Written answer
                         ? answer.result().record()
-                        : ((BackendResponse.CurrentRecord) response).record());
+                        : ((BackendResponse.CurrentRecord) response).record(), planned);
         if (planned != null) {
             planned.markAnswered();
             Set<String> missed = planned.missedKeepers(decoded, claims.sessions());
@@ -333,11 +335,12 @@ public final class StoreLockClient {
         nextPollAt = now + claims.blockerWatch.nextPollDelay(decoded, now - auditUntil < 0);
     }
 
-    private void acceptRecord(LockRecord record) {
+    private void acceptRecord(LockRecord record, @Nullable PlannedWrite planned) {
         lastRecordRequest = lastRequest;
         lastRecordRequestAt = lastRequestAt;
         mustRead = false;
-        decoded = decoded.next(record, dead, settings.limits());
+        LockState own = planned == null ? null : planned.writtenIn(record);
+        decoded = own == null ? decoded.next(record, dead, settings.limits()) : DecodedRecord.of(own, record, dead, settings.limits());
         if (!ended.isEmpty()) {
             ended.retainAll(decoded.coming().sessions());
         }
@@ -438,19 +441,21 @@ public final class StoreLockClient {
         pendingOperations.stopDelaying();
     }
 
-    /** Returns whether this client can be dropped: it has no work, and expects no delayed request to take effect. */
+    /** Returns whether this client has a claim or a request to make, or expects a delayed request to take effect. */
+    public boolean hasWork(long now) {
+        return inFlight != null || !pendingOperations.isEmpty() || needsPolling(now) || hasUrgentRequest();
+    }
+
+    /** Returns whether this client can be dropped. An empty record is not worth keeping: a new client assumes one. */
     public boolean isIdle(long now) {
-        return inFlight == null
-                && pendingOperations.isEmpty()
-                && !woken
-                && !needsPolling(now)
-                && now - idleSince >= settings.pace().keep();
+        boolean sawEmptyRecord = lastRecordRequest != 0 && decoded.record().isEmpty();
+        return !hasWork(now) && (sawEmptyRecord || now - idleSince >= settings.pace().keep());
     }
 
     /** Returns the updates since the last call, in order. */
     public List<ClaimUpdate> updates() {
         if (updates.isEmpty()) {
-            return List.of();
+            return Collections.emptyList(); // unlike List.of(), it allocates no iterator
         }
         List<ClaimUpdate> result = List.copyOf(updates);
         updates.clear();

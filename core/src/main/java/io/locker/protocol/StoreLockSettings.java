@@ -35,7 +35,7 @@ public record StoreLockSettings(
      * @param waiting between two looks of one who waits
      * @param holding between two looks of one who holds, in case the word that the hold was broken got lost
      * @param audit for how long after an unknown outcome to look for what a late request may have left behind
-     * @param keep for how long to remember a lock that nobody here wants any more
+     * @param keep for how long to remember a non-empty record that no caller needs any more
      */
     public record PollIntervals(long waiting, long holding, long audit, long keep) {}
 

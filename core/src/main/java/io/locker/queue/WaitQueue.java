@@ -38,7 +38,9 @@ public final class WaitQueue<K, W> {
      */
     public WaitQueue(WaitQueue<K, W> other) {
         this(other.number);
-        other.waiting.forEach(this::add);
+        for (Map.Entry<K, W> entry : other.waiting.entrySet()) {
+            add(entry.getKey(), entry.getValue());
+        }
     }
 
     /**
@@ -121,7 +123,7 @@ public final class WaitQueue<K, W> {
      * @return them as they are and change, in order
      */
     public Collection<W> all() {
-        return Collections.unmodifiableCollection(waiting.values());
+        return waiting.isEmpty() ? Collections.emptyList() : Collections.unmodifiableCollection(waiting.values());
     }
 
     /**

@@ -47,6 +47,9 @@ final class SystemTime implements TimeSource {
     /** Needs no timer, because threads are parked by this same clock. */
     @Override
     public boolean await(long atNanos, CompletableFuture<?> done) {
+        if (done.isDone()) {
+            return true;
+        }
         Thread waiting = Thread.currentThread();
         CompletableFuture<?> unused = done.whenComplete((result, failure) -> LockSupport.unpark(waiting));
         boolean interrupted = false;

@@ -23,11 +23,9 @@ public final class LineCodec {
      * @return the line
      */
     public static String line(Consumer<Writer> fact) {
-        StringBuilder line = new StringBuilder();
-        Writer writer = new Writer(line::append);
+        Writer writer = Writer.ofText();
         fact.accept(writer);
-        writer.end();
-        return line.toString();
+        return writer.text();
     }
 
     /** Reads a number of decimal digits, not negative. */
@@ -64,12 +62,29 @@ public final class LineCodec {
 
     /** Writes facts. */
     public static final class Writer {
-        private final StringBuilder out = new StringBuilder(120);
-        private final Consumer<String> lines;
+        private final StringBuilder out = new StringBuilder(128);
+        private final Consumer<StringBuilder> endOfLine;
 
-        /** Creates a writer that passes on each complete line, without a line terminator. */
-        Writer(Consumer<String> lines) {
-            this.lines = lines;
+        private Writer(Consumer<StringBuilder> endOfLine) {
+            this.endOfLine = endOfLine;
+        }
+
+        /** Returns a writer that collects its lines in one {@link #text}. */
+        static Writer ofText() {
+            return new Writer(text -> text.append('\n'));
+        }
+
+        /** Returns a writer that passes on each complete line, without a line terminator. */
+        static Writer ofLines(Consumer<String> lines) {
+            return new Writer(line -> {
+                lines.accept(line.toString());
+                line.setLength(0);
+            });
+        }
+
+        /** Returns what was written and not passed on. */
+        String text() {
+            return out.toString();
         }
 
         /**
@@ -180,8 +195,7 @@ public final class LineCodec {
 
         /** Ends the line. */
         void end() {
-            lines.accept(out.toString());
-            out.setLength(0);
+            endOfLine.accept(out);
         }
 
         private void escape(String text) {

@@ -41,9 +41,7 @@ public final class LockDocumentCodec {
      * @return the document; equal for equal locks
      */
     public static String encode(LockState lock) {
-        StringBuilder out = new StringBuilder(128).append(FIRST_LINE).append('\n');
-        writeFacts(lock, new LineCodec.Writer(line -> out.append(line).append('\n')));
-        return out.toString();
+        return document(lock, lock.queue.size());
     }
 
     /**
@@ -64,9 +62,14 @@ public final class LockDocumentCodec {
             shown++;
             work += waiter.claim().payload().length();
         }
-        StringBuilder out = new StringBuilder(128).append(FIRST_LINE).append('\n');
-        writeFacts(lock, shown, new LineCodec.Writer(line -> out.append(line).append('\n')));
-        return out.toString();
+        return document(lock, shown);
+    }
+
+    private static String document(LockView lock, int waiting) {
+        LineCodec.Writer out = LineCodec.Writer.ofText();
+        out.fact(FIRST_LINE).end();
+        writeFacts(lock, waiting, out);
+        return out.text();
     }
 
     /** Writes the facts of a lock, each on its line. */
@@ -153,16 +156,15 @@ public final class LockDocumentCodec {
      * @throws IllegalArgumentException if there is a fact unknown to this version
      */
     public static String renamed(String document, UnaryOperator<Claim> claims, UnaryOperator<ClaimId> ids) {
-        StringBuilder out = new StringBuilder(document.length() + 64);
-        LineCodec.Writer writer = new LineCodec.Writer(line -> out.append(line).append('\n'));
+        LineCodec.Writer writer = LineCodec.Writer.ofText();
         Iterator<String> lines = document.lines().iterator();
         if (lines.hasNext()) {
-            out.append(lines.next()).append('\n');
+            writer.fact(lines.next()).end();
         }
         while (lines.hasNext()) {
             rename(new LineCodec.Reader(lines.next()), writer, claims, ids);
         }
-        return out.toString();
+        return writer.text();
     }
 
     private static void rename(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * whether another demand fits.
  */
 final class LockGrants {
-    private final LinkedHashMap<ClaimId, Grant> living;
+    private Map<ClaimId, Grant> living = Collections.emptyMap();
     private Map<ClaimId, LingeringGrant> lingering = Collections.emptyMap();
     private int exclusive;
     private int update;
@@ -22,13 +22,11 @@ final class LockGrants {
     private int limit;
     private long firstEnd;
 
-    LockGrants() {
-        living = new LinkedHashMap<>(4);
-    }
+    LockGrants() {}
 
     LockGrants(LockGrants other) {
-        living = new LinkedHashMap<>(other.living);
-        other.lingering.values().forEach(this::keep);
+        living = other.living.isEmpty() ? living : new LinkedHashMap<>(other.living);
+        lingering = other.lingering.isEmpty() ? lingering : new LinkedHashMap<>(other.lingering);
         exclusive = other.exclusive;
         update = other.update;
         shared = other.shared;
@@ -75,12 +73,14 @@ final class LockGrants {
         return limit;
     }
 
+    /** Returns the live grants, which the caller must not change. */
     Collection<Grant> living() {
-        return Collections.unmodifiableCollection(living.values());
+        return living.values();
     }
 
+    /** Returns the lingering grants, which the caller must not change. */
     Collection<LingeringGrant> lingering() {
-        return Collections.unmodifiableCollection(lingering.values());
+        return lingering.values();
     }
 
     @Nullable
@@ -108,6 +108,9 @@ final class LockGrants {
 
     void add(Grant grant) {
         count(grant.claim().demand(), 1);
+        if (living.isEmpty()) {
+            living = new LinkedHashMap<>(2);
+        }
         living.put(grant.claim().id(), grant);
     }
 
@@ -119,7 +122,7 @@ final class LockGrants {
     }
 
     boolean remove(ClaimId id) {
-        Grant grant = living.remove(id);
+        Grant grant = living.isEmpty() ? null : living.remove(id);
         if (grant != null) {
             count(grant.claim().demand(), -1);
         }
@@ -131,15 +134,11 @@ final class LockGrants {
         ClaimId id = end.grant().claim().id();
         removeLingering(id);
         count(end.grant().claim().demand(), 1);
-        keep(end);
-        firstEnd = firstEnd == 0 ? end.until() : Math.min(firstEnd, end.until());
-    }
-
-    private void keep(LingeringGrant end) {
         if (lingering.isEmpty()) {
             lingering = new LinkedHashMap<>();
         }
-        lingering.put(end.grant().claim().id(), end);
+        lingering.put(id, end);
+        firstEnd = firstEnd == 0 ? end.until() : Math.min(firstEnd, end.until());
     }
 
     @Nullable

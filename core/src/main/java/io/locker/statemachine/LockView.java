@@ -50,7 +50,7 @@ public abstract sealed class LockView permits LockStateMutations {
         name = other.name;
         holders = new LockGrants(other.holders);
         queue = new WaitQueue<>(other.queue);
-        other.notes.forEach(this::note);
+        notes = other.notes.isEmpty() ? notes : new LinkedHashMap<>(other.notes);
         upgrading = other.upgrading;
         attached = other.attached;
         drawn = other.drawn;
@@ -234,8 +234,18 @@ public abstract sealed class LockView permits LockStateMutations {
         return brokenNote(id).<Reply>map(note -> note).orElse(Reply.UNKNOWN);
     }
 
+    /**
+     * Returns whether no claim has an unread note.
+     *
+     * @return true if there is no result and no note of a broken hold
+     */
+    public final boolean hasNoNotes() {
+        return notes.isEmpty();
+    }
+
+    /** Returns the notes, which the caller must not change. */
     final Map<ClaimId, Reply> notes() {
-        return Collections.unmodifiableMap(notes);
+        return notes;
     }
 
     /** Stores a note for a claim. */
@@ -286,9 +296,13 @@ public abstract sealed class LockView permits LockStateMutations {
      * @return their ids: holders, then waiters in queue order, then claims with notes; lingering holds are omitted
      */
     public final List<ClaimId> claims() {
-        List<ClaimId> claims = new ArrayList<>();
-        holders.living().forEach(grant -> claims.add(grant.claim().id()));
-        queue.all().forEach(waiter -> claims.add(waiter.claim().id()));
+        List<ClaimId> claims = new ArrayList<>(holders.size() + queue.size() + notes.size());
+        for (Grant grant : holders.living()) {
+            claims.add(grant.claim().id());
+        }
+        for (Waiter waiter : queue.all()) {
+            claims.add(waiter.claim().id());
+        }
         claims.addAll(notes.keySet());
         return claims;
     }

@@ -87,7 +87,7 @@ public final class TableSnapshot {
      */
     public void write(Consumer<String> lines) {
         long[] count = {0};
-        LineCodec.Writer out = new LineCodec.Writer(line -> {
+        LineCodec.Writer out = LineCodec.Writer.ofLines(line -> {
             count[0]++;
             lines.accept(line);
         });
@@ -287,7 +287,7 @@ public final class TableSnapshot {
 
         TableBuilder(StateMachineLimits limits, Consumer<String> again) {
             this.limits = limits;
-            this.again = new LineCodec.Writer(again);
+            this.again = LineCodec.Writer.ofLines(again);
         }
 
         void read(String line, long before) {

@@ -76,10 +76,11 @@ final class FileBackend implements StoreBackend {
 
     @Override
     public LockRecord read(LockName name) {
-        watch.markActive();
         sessions.followFileIfIdle();
         // One statement sees one moment, without a transaction.
-        return reader.look(sql -> new FileRecordStore(sql).read(name));
+        LockRecord record = reader.look(sql -> new FileRecordStore(sql).read(name));
+        watch.onRead(record);
+        return record;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.locker.jdbc.file;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.internal.DaemonThreads;
+import io.locker.spi.LockRecord;
 import io.locker.spi.StoreSessions.WakeListener;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -105,10 +106,26 @@ final class FileWakeUpPoller {
         }
     }
 
-    /** This client reads or writes a lock, so wake-ups are urgent for a while. */
+    /**
+     * Keeps an active client active. An idle client becomes active only if a claim waits in the record, because holders
+     * and the sweep also read locks now and then, and expect no wake-up.
+     */
+    void onRead(LockRecord record) {
+        String document = record.document();
+        boolean hasWaiter = document != null && (document.contains("\nwait ") || document.contains("\nupgrade "));
+        if (hasWaiter || !record.inbox().isEmpty() || !isIdle(System.nanoTime())) {
+            markActive();
+        }
+    }
+
+    private boolean isIdle(long now) {
+        return now - activeUntil >= 0;
+    }
+
+    /** This client writes or awaits a lock, so wake-ups are urgent for a while. */
     void markActive() {
         long now = System.nanoTime();
-        boolean wasIdle = now - activeUntil >= 0;
+        boolean wasIdle = isIdle(now);
         activeUntil = now + activeNanos;
         if (wasIdle) {
             LockSupport.unpark(thread);
@@ -249,7 +266,7 @@ final class FileWakeUpPoller {
         if (counter != counterBefore) {
             changedAt = now;
         }
-        if (now - activeUntil >= 0) {
+        if (isIdle(now)) {
             return IDLE_NANOS;
         }
         return now - changedAt < EXPECTANT_NANOS ? BUSY_NANOS : QUIET_NANOS;
@@ -270,7 +287,7 @@ final class FileWakeUpPoller {
                 listening.looked = true;
             }
         }
-        if (present != version) {
+        if (present != version && !isIdle(System.nanoTime())) {
             counter = sql.number(COUNTER);
         }
         version = present;

@@ -1,0 +1,125 @@
+package io.locker.driver;
+
+import static io.locker.driver.ObservedStore.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
+import io.locker.memory.VirtualTime;
+import io.locker.spi.TimeSource;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** What it costs to acquire and release a lock whose name was never used. */
+final class NewNamesTest {
+    private static final int NAMES = 200;
+
+    /** Holds in the interpreter too. Compiled code allocates less. */
+    private static final int MAX_BYTES_PER_CYCLE = 10_000;
+
+    private final CountingTime time = new CountingTime();
+    private final ObservedStore store = new ObservedStore(time);
+    private final LockerOptions options = LockerOptions.defaults().withTime(time).withLease(Duration.ofDays(2));
+
+    @AutoClose
+    private final Locker locker = Locker.using(store.backend(), options);
+
+    private int nextName;
+
+    /** A test clock that knows which timers were set and not cancelled. */
+    private static final class CountingTime implements TimeSource {
+        final VirtualTime clock = new VirtualTime();
+        final Set<Timer> timers = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public long nanos() {
+            return clock.nanos();
+        }
+
+        @Override
+        public Timer at(long atNanos, Runnable task) {
+            Timer timer = clock.at(atNanos, task);
+            timers.add(timer);
+            return () -> {
+                timers.remove(timer);
+                timer.cancel();
+            };
+        }
+    }
+
+    private void cycles(Locker client, int count, AcquireOptions how) throws InterruptedException {
+        for (int i = 0; i < count; i++) {
+            client.lock("order/" + nextName++).acquire(how).close();
+        }
+    }
+
+    private int timersLeftBy(AcquireOptions how) throws InterruptedException {
+        cycles(locker, 1, AcquireOptions.defaults());
+        int before = time.timers.size();
+        cycles(locker, NAMES, how);
+        return time.timers.size() - before;
+    }
+
+    @Test
+    void aFreeLockLeavesNoTimer() throws InterruptedException {
+        assertThat(timersLeftBy(AcquireOptions.defaults())).isZero();
+    }
+
+    @Test
+    void locksThatKeepTheirRecordsShareOneTimer() throws InterruptedException {
+        assertThat(timersLeftBy(AcquireOptions.defaults().holdAtLeast(Duration.ofMinutes(1))))
+                .isOne();
+    }
+
+    @Test
+    void aCycleTakesTwoRequestsOnTheCallingThread() throws InterruptedException {
+        cycles(locker, 1, AcquireOptions.defaults());
+        List<String> requests = new CopyOnWriteArrayList<>();
+        Thread caller = Thread.currentThread();
+        store.beforeCall = method -> requests.add(Thread.currentThread().equals(caller) ? method : "background");
+
+        cycles(locker, 2, AcquireOptions.defaults());
+
+        assertThat(requests).containsExactly("compareAndSet", "release", "compareAndSet", "release");
+    }
+
+    @Test
+    void theClientRemembersABusyLockForAWhile() throws InterruptedException {
+        try (Locker other = Locker.open(store.address, options);
+                Hold hold = other.lock("busy").acquire()) {
+            assertThat(locker.lock("busy").tryAcquire()).isEmpty();
+            assertThat(locker.lock("busy").tryAcquire()).isEmpty();
+            assertThat(store.calls("compareAndSet")).isOne(); // only the first try took the lock to be free
+
+            await(() -> {
+                assertThat(locker.lock("busy").tryAcquire()).isEmpty();
+                time.clock.advance(Duration.ofSeconds(2));
+                return store.calls("compareAndSet") > 1;
+            });
+            assertThat(hold.isValid()).isTrue();
+        }
+    }
+
+    @Test
+    void aCycleAllocatesLittle() throws InterruptedException {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        try (Locker plain = Locker.open(store.address, LockerOptions.defaults().withLease(Duration.ofDays(2)))) {
+            cycles(plain, NAMES, AcquireOptions.defaults()); // loads the classes
+            long before = threads.getCurrentThreadAllocatedBytes();
+
+            cycles(plain, NAMES, AcquireOptions.defaults());
+
+            assertThat((threads.getCurrentThreadAllocatedBytes() - before) / NAMES)
+                    .isBetween(1L, (long) MAX_BYTES_PER_CYCLE);
+        }
+    }
+}
