@@ -40,7 +40,7 @@ public final class Benchmarks {
         kinds.put("crash", new Kind("file: from the kill of a holder to the next holder", FileKilledHolderTrial::new));
         kinds.put(
                 "peers",
-                new Kind("redis:, postgresql: and mysql:, beside other libraries' locks", LibrariesTrial::new));
+                new Kind("new names and turns, beside other libraries' locks", LibrariesTrial::new));
         kinds.put("kept", new Kind("kept locks on each backend, beside other libraries", KeptLockTrial::new));
         kinds.put("queue", new Kind("redis: and postgresql:, the bytes of a long queue", QueueTrafficTrial::new));
         kinds.put("merge", new Kind("one row and many callers: a lock for each, beside merging", MergeTrial::new));

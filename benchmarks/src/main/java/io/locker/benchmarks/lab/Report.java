@@ -29,11 +29,21 @@ public final class Report {
 
     /** Prints a table in Markdown. */
     public void table(List<String> head, List<List<String>> rows) {
-        out.println();
-        out.println(line(head));
-        out.println(line(head.stream().map(column -> "--").toList()));
-        rows.forEach(row -> out.println(line(row)));
-        out.println();
+        print("\n" + markdown(head, rows) + "\n");
+    }
+
+    /** Prints text that the JSON does not need. */
+    public void print(String text) {
+        out.println(text);
+    }
+
+    /** Returns a table in Markdown, without a line break at its end. */
+    public static String markdown(List<String> head, List<List<String>> rows) {
+        List<String> lines = new ArrayList<>();
+        lines.add(line(head));
+        lines.add(line(head.stream().map(column -> "--").toList()));
+        rows.forEach(row -> lines.add(line(row)));
+        return String.join("\n", lines);
     }
 
     private static String line(List<String> cells) {

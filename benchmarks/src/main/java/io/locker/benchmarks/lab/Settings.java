@@ -46,6 +46,11 @@ public final class Settings {
         return given.getOrDefault(name, unlessGiven);
     }
 
+    /** Says whether the command line has one of these settings. */
+    public boolean hasAny(String... names) {
+        return List.of(names).stream().anyMatch(given::containsKey);
+    }
+
     /** Returns below which directory files are made; its disk decides what a commit costs. */
     public Path directory() {
         return Path.of(text("directory", Path.of("benchmarks", "target").toString()));

@@ -2,6 +2,7 @@ package io.locker.benchmarks.merged;
 
 import io.locker.benchmarks.cluster.Cluster;
 import io.locker.benchmarks.cluster.ComparedService;
+import io.locker.benchmarks.lab.DelayProxy;
 import io.locker.benchmarks.lab.JavaProcess;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;

@@ -14,6 +14,16 @@ interface ComparedLocks extends AutoCloseable {
      */
     BenchmarkedLock lock(String name) throws Exception;
 
+    /**
+     * Returns the locks for a thread that takes many names, one after the other. They are closed with this client.
+     *
+     * @return this client, unless each thread needs a connection of its own
+     * @throws Exception if the connection cannot be opened
+     */
+    default ComparedLocks forOneThread() throws Exception {
+        return this;
+    }
+
     @Override
     void close();
 }

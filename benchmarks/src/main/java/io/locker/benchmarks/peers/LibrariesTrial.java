@@ -9,6 +9,7 @@ import io.locker.benchmarks.lab.TimedHold;
 import io.locker.benchmarks.lab.Trial;
 import io.locker.benchmarks.peers.LibraryWorkloadProcess.Job;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,15 +17,21 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.logging.LogManager;
 
 /**
  * Locker beside the locks of other libraries, on the same servers and in the same run.
  *
- * <p>Each turn of each contestant is made by new processes. Who begins changes from round to round.
+ * <p>The part {@code everyday} is an {@link EverydayTrial}. In the part {@code contests}, each turn of each contestant is
+ * made by new processes. Who begins changes from round to round.
  */
 public final class LibrariesTrial implements Trial {
+    private static final String EVERYDAY = "everyday";
+    private static final List<String> PARTS = List.of(EVERYDAY, "contests", "kills", "names");
+
     private final Settings settings;
+    private final EverydayTrial everyday;
     private final List<ComparedLibrary> peers;
     private final List<ContentionShape> shapes;
     private final List<String> parts;
@@ -42,13 +49,18 @@ public final class LibrariesTrial implements Trial {
     /** Reads the settings. */
     public LibrariesTrial(Settings settings) {
         this.settings = settings;
-        peers = ComparedLibrary.parse(settings.text("peers", "redis,postgresql"));
+        // These settings mean nothing to the everyday part, so a command line that has one asks for the others.
+        boolean others = settings.hasAny("shapes", "new-names", "kills", "names");
+        parts = List.of(settings.text("parts", others ? "contests,kills,names" : EVERYDAY).split(",", -1));
+        String wanted = settings.text(
+                "peers",
+                parts.equals(List.of(EVERYDAY)) ? "redis,postgresql,mysql,etcd,zookeeper,locker" : "redis,postgresql");
+        peers = ComparedLibrary.parse(wanted);
         shapes = Arrays.stream(settings.text("shapes", "1x1,1x16x16,1x16,4x4").split(",", -1))
                 .map(ContentionShape::parse)
                 .toList();
-        parts = List.of(settings.text("parts", "contests,kills,names").split(",", -1));
         rounds = settings.number("rounds", 3);
-        warmup = Duration.ofSeconds(settings.number("warmup", 8));
+        warmup = Duration.ofSeconds(settings.number("warmup", 12));
         warmupOfSeveral = Duration.ofSeconds(settings.number("warmup-of-several", 12));
         time = Duration.ofSeconds(settings.number("seconds", 4));
         lease = Duration.ofSeconds(settings.number("lease", 10));
@@ -57,12 +69,42 @@ public final class LibrariesTrial implements Trial {
         newNames = settings.text("new-names", "false").equals("true");
         servers = new Servers(settings);
         settings.directory();
+        everyday = readEveryday(ComparedLibrary.parse(wanted, Comparison.libraries()));
+        if (!PARTS.containsAll(parts)) {
+            throw new IllegalArgumentException("There is no such part. parts=" + parts + " known=" + PARTS);
+        }
+        if (!List.of(EVERYDAY).containsAll(parts) && peers.stream().anyMatch(peer -> peer.store().isService())) {
+            throw new IllegalArgumentException(
+                    "Only the part everyday runs on etcd, ZooKeeper and Locker's server. The benchmark server has more."
+                            + " parts=" + parts + " peers=" + wanted);
+        }
+    }
+
+    private EverydayTrial readEveryday(List<ComparedLibrary> libraries) {
+        int millis = settings.number("millis", 1_000);
+        Duration round = settings.hasAny("seconds") && !settings.hasAny("millis") ? time : Duration.ofMillis(millis);
+        Duration patience = Duration.ofSeconds(settings.number("patience", 40));
+        String page = settings.text("page", "");
+        if (!page.isEmpty() && !parts.contains(EVERYDAY)) {
+            throw new IllegalArgumentException("Only the part everyday writes a page. parts=" + parts);
+        }
+        return new EverydayTrial(
+                libraries,
+                new EverydaySchedule(rounds, round, warmup, warmupOfSeveral, lease, patience),
+                settings,
+                page.isEmpty() ? Optional.empty() : Optional.of(PerformancePage.open(Path.of(page))));
     }
 
     @Override
     public void run(Report report) throws Exception {
         // Some clients log what is thrown away while they close.
         LogManager.getLogManager().reset();
+        if (parts.contains(EVERYDAY)) {
+            everyday.run(report);
+        }
+        if (List.of(EVERYDAY).containsAll(parts)) {
+            return;
+        }
         try (servers) {
             peers.forEach(peer -> servers.address(peer.store()));
             report.note(servers.describe());

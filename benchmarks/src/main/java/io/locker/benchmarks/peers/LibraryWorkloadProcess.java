@@ -112,7 +112,8 @@ final class LibraryWorkloadProcess {
         String name = job.name + "/" + lock;
         if (job.newNames && job.shape.isUncontended()) {
             AtomicLong cycles = new AtomicLong();
-            return () -> peer.lock(name + "/" + cycles.incrementAndGet());
+            ComparedLocks own = peer.forOneThread();
+            return () -> own.lock(name + "/" + cycles.incrementAndGet());
         }
         BenchmarkedLock section = peer.lock(name);
         return () -> section;

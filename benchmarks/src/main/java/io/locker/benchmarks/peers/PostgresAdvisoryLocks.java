@@ -18,13 +18,16 @@ final class PostgresAdvisoryLocks implements ComparedLocks {
 
     @Override
     public BenchmarkedLock lock(String name) throws SQLException {
+        return forOneThread().lock(name);
+    }
+
+    @Override
+    public Session forOneThread() throws SQLException {
         Connection connection = SqlConnections.connect(address);
         opened.add(connection);
-        PreparedStatement take = connection.prepareStatement("select pg_advisory_lock(?)");
-        take.setLong(1, name.hashCode());
-        PreparedStatement release = connection.prepareStatement("select pg_advisory_unlock(?)");
-        release.setLong(1, name.hashCode());
-        return new Locked(take, release);
+        return new Session(
+                connection.prepareStatement("select pg_advisory_lock(?)"),
+                connection.prepareStatement("select pg_advisory_unlock(?)"));
     }
 
     @Override
@@ -38,15 +41,30 @@ final class PostgresAdvisoryLocks implements ComparedLocks {
         }
     }
 
-    private record Locked(PreparedStatement take, PreparedStatement release) implements BenchmarkedLock {
+    /** The locks of one connection. */
+    record Session(PreparedStatement take, PreparedStatement release) implements ComparedLocks {
+        @Override
+        public BenchmarkedLock lock(String name) {
+            return new Locked(this, name.hashCode());
+        }
+
+        @Override
+        public void close() {
+            // The client closes all connections.
+        }
+    }
+
+    private record Locked(Session session, long key) implements BenchmarkedLock {
         @Override
         public void enter() throws SQLException {
-            take.execute();
+            session.take.setLong(1, key);
+            session.take.execute();
         }
 
         @Override
         public void leave() throws SQLException {
-            release.execute();
+            session.release.setLong(1, key);
+            session.release.execute();
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.locker.benchmarks.peers;
 
+import io.locker.benchmarks.cluster.ComparedService;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.peers.ComparedLibrary.Store;
 import io.locker.testkit.server.MariaDbLaunchConfig;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.io.IOException;
@@ -17,12 +17,18 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.EnumMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** The servers that all contestants share: given by address, or started for this run on the loopback address. */
 final class Servers implements AutoCloseable {
+    /** ZooKeeper would delete the nodes that Curator leaves behind during the rounds of other libraries. */
+    private static final List<String> NO_CLEAN_UP = List.of("-Dznode.container.checkIntervalMs=" + Integer.MAX_VALUE);
+
+    private static final Pattern VERSION = Pattern.compile("[0-9]+(\\.[0-9]+)+");
+
     private final Settings settings;
     private final boolean everyWrite;
     private final Map<Store, String> addresses = new EnumMap<>(Store.class);
@@ -42,9 +48,9 @@ final class Servers implements AutoCloseable {
     }
 
     private String find(Store store) {
-        String given = settings.text(store.name().toLowerCase(Locale.ROOT), "");
+        String given = settings.text(store.title(), "");
         String address = given.isEmpty() ? start(store) : given;
-        if (store != Store.REDIS) {
+        if (store == Store.POSTGRESQL || store == Store.MYSQL) {
             try {
                 SpringJdbcLocks.prepare(address);
             } catch (SQLException e) {
@@ -55,15 +61,17 @@ final class Servers implements AutoCloseable {
     }
 
     private String start(Store store) {
-        ServerLaunchConfig kind = switch (store) {
+        TestServer server = switch (store) {
             case REDIS ->
-                everyWrite
+                TestServers.own(everyWrite
                         ? RedisLaunchConfig.PLAIN.with("--appendonly", "yes", "--appendfsync", "always")
-                        : RedisLaunchConfig.PLAIN;
-            case POSTGRESQL -> PostgresLaunchConfig.PLAIN.with("fsync=on");
-            case MYSQL -> new MariaDbLaunchConfig("--innodb-flush-log-at-trx-commit=1");
+                        : RedisLaunchConfig.PLAIN);
+            case POSTGRESQL -> TestServers.own(PostgresLaunchConfig.PLAIN.with("fsync=on"));
+            case MYSQL -> TestServers.own(new MariaDbLaunchConfig("--innodb-flush-log-at-trx-commit=1", "--max-connections=500"));
+            case ETCD -> ComparedService.ETCD.start(1, List.of()).leader().server();
+            case ZOOKEEPER -> ComparedService.ZOOKEEPER.start(1, NO_CLEAN_UP).leader().server();
+            case LOCKER -> ComparedService.LOCKER.start(1, List.of()).leader().server();
         };
-        TestServer server = TestServers.own(kind);
         started.put(store, server);
         String address = store == Store.MYSQL ? newDatabase(server.url()) : server.url();
         awaitDisk();
@@ -103,6 +111,27 @@ final class Servers implements AutoCloseable {
                 + TestServers.table().stream()
                         .map(line -> line.replaceAll(" +", " "))
                         .toList();
+    }
+
+    /** Returns the name and version of one server. */
+    String describe(Store store) {
+        if (!started.containsKey(store)) {
+            return store.title() + " at a given address";
+        }
+        String name = store == Store.MYSQL ? "mariadb" : store.title();
+        String version = TestServers.table().stream()
+                .filter(line -> store != Store.LOCKER && line.strip().startsWith(name))
+                .flatMap(line -> VERSION.matcher(line).results())
+                .map(found -> " " + found.group())
+                .findFirst()
+                .orElse("");
+        return name + version + (store == Store.REDIS && everyWrite ? " with `--fsync=both`" : "");
+    }
+
+    /** Returns the processes of a server, or none if it was given by address. */
+    List<Long> pids(Store store) {
+        TestServer server = started.get(store);
+        return server == null ? List.of() : server.pids();
     }
 
     /** Counts what a server keeps. */

@@ -229,6 +229,23 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the ids of the server's process and of its descendants.
+     *
+     * @return the ids; empty if the server was killed, or somebody else runs it
+     */
+    public List<Long> pids() {
+        lock.lock();
+        try {
+            return Stream.ofNullable(process)
+                    .flatMap(main -> Stream.concat(Stream.of(main.toHandle()), main.descendants()))
+                    .map(ProcessHandle::pid)
+                    .toList();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private static void run(ServerInstance instance, List<String> command) {
         Path log = instance.directory().resolve("server.log");
         try {

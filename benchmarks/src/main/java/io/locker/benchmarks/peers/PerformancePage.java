@@ -1,0 +1,82 @@
+package io.locker.benchmarks.peers;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/**
+ * A Markdown page whose tables the everyday benchmark writes, with the plot and the figures in files beside it.
+ *
+ * <p>A table goes between {@code <!-- generated: NAME -->} and {@code <!-- end -->}. All other text stays as it is.
+ */
+final class PerformancePage {
+    private static final String END = "<!-- end -->";
+    private static final String BEGIN = "<!-- generated: ";
+
+    private final Path page;
+    private final EverydayResults earlierResults;
+
+    private PerformancePage(Path page) throws IOException {
+        this.page = page;
+        Path figures = sibling(".tsv");
+        try {
+            earlierResults =
+                    Files.exists(figures) ? EverydayResults.parse(Files.readAllLines(figures)) : new EverydayResults();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "The page's figures cannot be read. Delete the file, and measure all rows. file=" + figures
+                            + " why=" + e.getMessage(),
+                    e);
+        }
+    }
+
+    /**
+     * Reads and checks a page, so that a mistake shows before anything is measured.
+     *
+     * @throws IllegalArgumentException if the page or its figures cannot be read, or a table has no place
+     */
+    static PerformancePage open(Path file) {
+        try {
+            PerformancePage page = new PerformancePage(file);
+            String unused = page.textWith(page.earlierResults);
+            return page;
+        } catch (IOException e) {
+            throw new IllegalArgumentException("The page cannot be read. page=" + file + " why=" + e, e);
+        }
+    }
+
+    /** Returns the figures that the page had when it was opened. */
+    EverydayResults earlierResults() {
+        return earlierResults;
+    }
+
+    void write(EverydayResults results) throws IOException {
+        Files.write(sibling(".tsv"), results.toLines());
+        Files.writeString(sibling(".svg"), SpeedupPlot.svg(results));
+        Files.writeString(page, textWith(results));
+    }
+
+    private String textWith(EverydayResults results) throws IOException {
+        Map<String, String> parts = new EverydayTables(results).all();
+        parts.put(
+                "plot",
+                "![Bars for the ratios in the next table.](" + sibling(".svg").getFileName() + ")");
+        StringBuilder text = new StringBuilder(Files.readString(page));
+        parts.forEach((name, part) -> {
+            String marker = BEGIN + name + " -->";
+            int begin = text.indexOf(marker);
+            int end = text.indexOf(END, begin);
+            if (begin < 0 || end < 0 || text.lastIndexOf(BEGIN, end) != begin) {
+                throw new IllegalArgumentException(
+                        "The page lacks a pair of markers. page=" + page + " begin=" + marker + " end=" + END);
+            }
+            text.replace(begin + marker.length(), end, "\n\n" + part + "\n\n");
+        });
+        return text.toString();
+    }
+
+    private Path sibling(String extension) {
+        return page.resolveSibling(String.valueOf(page.getFileName()).replaceFirst("\\.md$", "") + extension);
+    }
+}
