@@ -189,6 +189,11 @@
       </dependency>
       <dependency>
         <groupId>io.locker</groupId>
+        <artifactId>locker-ui</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.locker</groupId>
         <artifactId>locker-server</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -847,6 +852,7 @@
       </activation>
       <modules>
         <module>core-tests</module>
+        <module>ui</module>
         <module>server</module>
         <module>fuzz</module>
         <module>cli</module>

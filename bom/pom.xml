@@ -87,6 +87,11 @@
       </dependency>
       <dependency>
         <groupId>io.locker</groupId>
+        <artifactId>locker-ui</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.locker</groupId>
         <artifactId>locker-server</artifactId>
         <version>${project.version}</version>
       </dependency>

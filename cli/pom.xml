@@ -56,6 +56,10 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
+      <artifactId>locker-ui</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.locker</groupId>
       <artifactId>locker-nis</artifactId>
     </dependency>
     <dependency>
@@ -182,7 +186,7 @@
               <mainClass>io.locker.cli.Main</mainClass>
             </manifest>
             <manifestEntries>
-              <Class-Path>lib/locker-core-${project.version}.jar lib/locker-jdbc-${project.version}.jar lib/locker-guards-${project.version}.jar lib/locker-kafka-${project.version}.jar lib/locker-nis-${project.version}.jar lib/locker-rabbitmq-${project.version}.jar lib/locker-zookeeper-${project.version}.jar lib/locker-etcd-${project.version}.jar lib/locker-redis-${project.version}.jar lib/locker-remote-${project.version}.jar lib/sqlite-jdbc-${sqlite.version}.jar lib/postgresql-${pgjdbc.version}.jar</Class-Path>
+              <Class-Path>lib/locker-core-${project.version}.jar lib/locker-jdbc-${project.version}.jar lib/locker-guards-${project.version}.jar lib/locker-ui-${project.version}.jar lib/locker-kafka-${project.version}.jar lib/locker-nis-${project.version}.jar lib/locker-rabbitmq-${project.version}.jar lib/locker-zookeeper-${project.version}.jar lib/locker-etcd-${project.version}.jar lib/locker-redis-${project.version}.jar lib/locker-remote-${project.version}.jar lib/sqlite-jdbc-${sqlite.version}.jar lib/postgresql-${pgjdbc.version}.jar</Class-Path>
               <!-- SQLite's library is loaded without a warning on Java 24 and later. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>

@@ -74,6 +74,11 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
+      <artifactId>locker-ui</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.locker</groupId>
       <artifactId>locker-server</artifactId>
       <scope>test</scope>
     </dependency>

@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
+      <artifactId>locker-ui</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.locker</groupId>
       <artifactId>locker-nis</artifactId>
     </dependency>
     <dependency>

@@ -1,7 +1,7 @@
 package io.locker.cli.commands;
 
-import io.locker.cli.jobs.JobHistory;
-import io.locker.cli.jobs.JobRun;
+import io.locker.ui.jobs.JobHistory;
+import io.locker.ui.jobs.JobRun;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.HolderText;
 import io.locker.cli.support.Json;

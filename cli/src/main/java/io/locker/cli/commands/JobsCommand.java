@@ -2,7 +2,7 @@ package io.locker.cli.commands;
 
 import io.locker.Locker;
 import io.locker.api.LockName;
-import io.locker.cli.jobs.JobHistory;
+import io.locker.ui.jobs.JobHistory;
 import io.locker.cli.jobs.JobHistoryStore;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;

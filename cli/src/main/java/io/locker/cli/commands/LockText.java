@@ -7,7 +7,7 @@ import io.locker.api.LockInfo.Holder;
 import io.locker.api.LockInfo.Share;
 import io.locker.api.LockInfo.Waiter;
 import io.locker.api.LockStatus;
-import io.locker.cli.jobs.JobHistory;
+import io.locker.ui.jobs.JobHistory;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.HolderText;
 import io.locker.cli.support.SafeText;

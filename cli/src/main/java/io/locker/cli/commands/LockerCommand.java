@@ -34,6 +34,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
             ForceUnlockCommand.class,
             WatchCommand.class,
             JobsCommand.class,
+            TopCommand.class,
+            UiCommand.class,
             ServerPlaceholderCommand.class,
             ClusterCommand.class,
             SchemaCommand.class,

@@ -9,8 +9,9 @@ import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.spi.Capability;
+import io.locker.ui.jobs.JobHistory;
+import io.locker.ui.jobs.JobRun;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -115,9 +116,6 @@ public final class JobHistoryStore {
     }
 
     private Optional<JobHistory> decode(Optional<AttachedValue> stored) {
-        return stored.flatMap(value -> JobHistory.decode(value.text())
-                .map(history -> history.withAges(timing -> backendHasClock
-                        ? timing.age().plus(value.age())
-                        : Duration.between(timing.startedAt(), Instant.now()))));
+        return stored.flatMap(value -> JobHistory.from(value, backendHasClock));
     }
 }

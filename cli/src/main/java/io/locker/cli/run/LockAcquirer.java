@@ -16,6 +16,7 @@ import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.WaitAndRetryPolicy;
 import io.locker.internal.DaemonThreads;
+import io.locker.ui.jobs.RunPurpose;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -98,9 +99,11 @@ final class LockAcquirer {
 
     private AcquireOptions how() {
         String purpose = options.care().visibility().purpose();
+        String text = purpose != null ? purpose : purpose(options.command().get(0));
+        String enclosing = System.getenv("LOCKER_SESSION");
         return AcquireOptions.defaults()
                 .holdAtLeast(options.claim().holdAtLeast())
-                .purpose(purpose != null ? purpose : purpose(options.command().get(0)));
+                .purpose(enclosing == null ? text : new RunPurpose(text, enclosing).encode());
     }
 
     /** The name of the command, without its directory and what a purpose must not have. */

@@ -5,7 +5,7 @@ import io.locker.api.FencingToken;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.cli.jobs.JobHistoryStore;
-import io.locker.cli.jobs.JobRun;
+import io.locker.ui.jobs.JobRun;
 import io.locker.cli.run.RunOptions.History;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.Terminal;

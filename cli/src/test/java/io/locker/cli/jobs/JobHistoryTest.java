@@ -9,6 +9,8 @@ import io.locker.api.FencingToken;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.memory.VirtualTime;
+import io.locker.ui.jobs.JobHistory;
+import io.locker.ui.jobs.JobRun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

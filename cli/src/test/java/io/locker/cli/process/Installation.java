@@ -38,6 +38,7 @@ final class Installation {
             "locker-rabbitmq",
             "locker-redis",
             "locker-remote",
+            "locker-ui",
             "locker-zookeeper",
             "locker-etcd",
             "/zookeeper/target/classes/",
@@ -49,6 +50,7 @@ final class Installation {
             "/nis/target/classes/",
             "/rabbitmq/target/classes/",
             "/redis/target/classes/",
+            "/ui/target/classes/",
             "/remote/target/classes/");
 
     /** What only one kind of place needs, by the directory where it goes. */

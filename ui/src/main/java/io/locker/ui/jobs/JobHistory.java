@@ -1,4 +1,4 @@
-package io.locker.cli.jobs;
+package io.locker.ui.jobs;
 
 import io.locker.api.FencingToken;
 import io.locker.api.LockInfo;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  */
 public record JobHistory(LockName job, List<JobRun> runs) {
     /** With one older success, this many runs fit into a value even with the longest names. */
-    static final int MAX_RUNS = 10;
+    public static final int MAX_RUNS = 10;
 
     private static final String SUFFIX = "~runs";
     private static final String HEADER = "locker runs/1 ";
@@ -91,7 +91,7 @@ public record JobHistory(LockName job, List<JobRun> runs) {
     }
 
     /** Returns the name of the lock that stores the history of a job. */
-    static LockName lockOf(LockName job) {
+    public static LockName lockOf(LockName job) {
         try {
             return new LockName(job.value() + SUFFIX);
         } catch (IllegalArgumentException tooLong) {
@@ -100,7 +100,7 @@ public record JobHistory(LockName job, List<JobRun> runs) {
     }
 
     /** Adds a run and drops old ones. The last success outlasts any number of failures, up to the maximum age. */
-    JobHistory with(JobRun run, Duration maxAge) {
+    public JobHistory with(JobRun run, Duration maxAge) {
         List<JobRun> all = Stream.concat(Stream.of(run), runs.stream())
                 .filter(each -> each.timing().sinceEnd().compareTo(maxAge) <= 0)
                 .toList();
@@ -111,14 +111,28 @@ public record JobHistory(LockName job, List<JobRun> runs) {
         return new JobHistory(job, kept);
     }
 
-    /** Returns this history with the age of each run replaced. */
-    JobHistory withAges(Function<JobRun.Timing, Duration> age) {
+    /**
+     * Returns the history in an attached value, with the ages that its runs have now.
+     *
+     * @param value the value of any lock
+     * @param backendHasClock whether the value's age is known; if not, the ages come from the hosts' wall clocks
+     * @return the history, or empty if the value is something else
+     */
+    public static Optional<JobHistory> from(LockInfo.AttachedValue value, boolean backendHasClock) {
+        return decode(value.text())
+                .map(history -> history.withAges(timing -> backendHasClock
+                        ? timing.age().plus(value.age())
+                        : Duration.between(timing.startedAt(), Instant.now())));
+    }
+
+    private JobHistory withAges(Function<JobRun.Timing, Duration> age) {
         return new JobHistory(
                 job,
                 runs.stream().map(run -> run.withAge(age.apply(run.timing()))).toList());
     }
 
-    String encode() {
+    /** Returns the value to attach. */
+    public String encode() {
         return HEADER + job.value() + runs.stream().map(JobHistory::encode).collect(Collectors.joining());
     }
 
@@ -129,7 +143,7 @@ public record JobHistory(LockName job, List<JobRun> runs) {
     }
 
     /** Returns the history in a value, without lines that are malformed; empty if the value is something else. */
-    static Optional<JobHistory> decode(String text) {
+    public static Optional<JobHistory> decode(String text) {
         List<String> lines = text.lines().toList();
         if (!text.startsWith(HEADER)) {
             return Optional.empty();

@@ -1,4 +1,4 @@
-package io.locker.cli.jobs;
+package io.locker.ui.jobs;
 
 import io.locker.api.FencingToken;
 import java.time.Duration;
@@ -41,7 +41,8 @@ public record JobRun(String holder, FencingToken token, int exitCode, Timing tim
         return exitCode == 0;
     }
 
-    JobRun withAge(Duration age) {
+    /** Returns this run with another age. */
+    public JobRun withAge(Duration age) {
         return new JobRun(holder, token, exitCode, new Timing(timing.startedAt(), age, timing.duration()));
     }
 }

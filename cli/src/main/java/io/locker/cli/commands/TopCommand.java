@@ -1,0 +1,77 @@
+package io.locker.cli.commands;
+
+import io.locker.cli.support.CommandException;
+import io.locker.cli.support.ExitCode;
+import io.locker.cli.support.Terminal;
+import io.locker.cli.top.TopFrame;
+import io.locker.cli.top.TopScreen;
+import io.locker.ui.model.ClusterMonitor;
+import io.locker.ui.model.LockSource;
+import io.locker.ui.model.Monitor;
+import io.locker.ui.model.Search;
+import io.locker.ui.model.View;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code locker top}: the overview of {@code locker ui} in a terminal. */
+@Command(name = "top", description = "Shows the longest waits, wait cycles and failed jobs live.", sortOptions = false)
+final class TopCommand implements Callable<Integer> {
+    private static final int DEFAULT_LOCKS = 20;
+    private static final long STARTING_MILLIS = 100;
+    private static final long REFRESH_MILLIS = 1_000;
+
+    @Mixin
+    CommonOptions where = new CommonOptions();
+
+    @Option(names = "--once", description = "Print one plain frame. The default if the output is not a terminal.")
+    boolean once;
+
+    @Option(names = "--limit", paramLabel = "N", description = "The most locks to list. Default: 20, or all that fit.")
+    @Nullable
+    Integer limit;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "TEXT",
+            description = "List only locks whose name, client or purpose contains this text.")
+    String text = "";
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (limit != null && limit < 1) {
+            throw CommandException.usage("--limit must be at least 1. --limit=" + limit);
+        }
+        Optional<ClusterMonitor> cluster = Optional.ofNullable(MonitorSources.cluster(where));
+        try (LockSource source = MonitorSources.locks(where)) {
+            if (once || !TopScreen.isAvailable()) {
+                View view = Monitor.readOnce(source);
+                new TopFrame(view, new Search(text), cluster.map(ClusterMonitor::read))
+                        .lines(limit == null ? DEFAULT_LOCKS : limit, Integer.MAX_VALUE)
+                        .forEach(Terminal.out()::println);
+            } else {
+                MonitorSources.check(source);
+                refresh(source, cluster);
+            }
+        }
+        return ExitCode.OK;
+    }
+
+    private void refresh(LockSource source, Optional<ClusterMonitor> cluster) throws InterruptedException {
+        try (Monitor monitor = new Monitor(source);
+                TopScreen screen = TopScreen.open()) {
+            while (!Terminal.out().checkError()) {
+                View view = monitor.look(null);
+                TopFrame frame = new TopFrame(view, new Search(text), cluster.flatMap(ClusterMonitor::look));
+                screen.draw(rows -> frame.lines(limit == null ? rows : limit, rows));
+                TimeUnit.MILLISECONDS.sleep(view.state() == View.State.STARTING ? STARTING_MILLIS : REFRESH_MILLIS);
+            }
+        }
+    }
+}

@@ -1,0 +1,205 @@
+package io.locker.cli.top;
+
+import io.locker.api.Liveness;
+import io.locker.cli.support.Durations;
+import io.locker.cli.support.HolderText;
+import io.locker.cli.support.SafeText;
+import io.locker.ui.jobs.JobRun;
+import io.locker.ui.model.ClusterMonitor;
+import io.locker.ui.model.Cycle;
+import io.locker.ui.model.JobStatus;
+import io.locker.ui.model.ObservedLock;
+import io.locker.ui.model.Overview;
+import io.locker.ui.model.Scan;
+import io.locker.ui.model.Search;
+import io.locker.ui.model.Since;
+import io.locker.ui.model.View;
+import io.locker.ui.model.WaitGraph;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** One frame of {@code locker top} as plain text. What needs attention comes first, and the locks fill the rest. */
+public final class TopFrame {
+    private static final int MAX_CYCLES = 3;
+    private static final int MAX_JOBS = 5;
+
+    /** A longer cell shifts the rest of its own row instead of widening the column. */
+    private static final int MAX_COLUMN = 40;
+
+    private final View view;
+    private final Overview all;
+    private final Search search;
+    private final Optional<ClusterMonitor.Nodes> nodes;
+
+    /** Creates a frame. The search selects the listed locks; the nodes are empty if there are none, or none yet. */
+    public TopFrame(View view, Search search, Optional<ClusterMonitor.Nodes> nodes) {
+        this.view = view;
+        this.all = view.overview();
+        this.search = search;
+        this.nodes = nodes;
+    }
+
+    /** Returns lines that are safe to print. Lists fewer locks if the frame would otherwise exceed the rows. */
+    public List<String> lines(int maxLocks, int rows) {
+        List<String> lines = new ArrayList<>();
+        addStatus(lines);
+        nodes.ifPresent(read -> addNodes(lines, read));
+        if (view.age().isPresent()) {
+            addCycles(lines);
+            addFailedJobs(lines);
+            addLocks(lines, Math.max(1, Math.min(maxLocks, rows - lines.size() - 3)));
+        }
+        return lines.stream().map(SafeText::of).toList();
+    }
+
+    private void addStatus(List<String> lines) {
+        lines.add(view.address() + (view.state() == View.State.STARTING ? "  connecting" : ""));
+        view.error().ifPresent(error -> {
+            lines.add("UNAVAILABLE: " + error);
+            view.age().ifPresent(age -> lines.add("This is the last known state. age=" + Durations.describe(age)));
+        });
+        if (view.age().isEmpty()) {
+            return;
+        }
+        lines.add(String.join(
+                ", ",
+                count(all.locks().size(), "lock"),
+                all.blockedWaiters() + " waiting",
+                count(all.deadHolders(), "dead holder"),
+                count(all.clients().size(), "client"),
+                count(all.elections().size(), "election"),
+                count(all.shardGroups().size(), "shard group"),
+                count(all.jobs().size(), "job")));
+        Scan scan = all.scan();
+        if (!scan.complete() && scan.readUpTo() != null) {
+            lines.add("Later names have not been read yet. read=" + scan.read() + " upTo=" + scan.readUpTo());
+        }
+        if (scan.omitted() > 0) {
+            lines.add("There are too many locks to keep them all. omitted=" + scan.omitted());
+        }
+    }
+
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    private static void addNodes(List<String> lines, ClusterMonitor.Nodes read) {
+        lines.add("");
+        if (read.error() != null) {
+            lines.add("The nodes cannot be read: " + read.error());
+        }
+        for (ClusterMonitor.Node node : read.items()) {
+            Optional<Long> lag = Optional.ofNullable(node.numbers()).map(ClusterMonitor.Numbers::lag);
+            lines.add("Node " + node.name() + "  " + node.role()
+                    + lag.map(entries -> " lag=" + entries).orElse("")
+                    + (node.detail() == null ? "" : "  " + node.detail()));
+        }
+    }
+
+    private void addCycles(List<String> lines) {
+        List<Cycle> cycles = all.graph().cycles();
+        for (Cycle cycle : cycles.subList(0, Math.min(MAX_CYCLES, cycles.size()))) {
+            lines.add("");
+            lines.add(cycle.isLikelyDeadlock() ? "CYCLE, likely a deadlock" : "CYCLE, possibly a deadlock");
+            cycle.edges().forEach(edge -> lines.add("  " + edge(edge)));
+            lines.addAll(List.of(("  " + cycle.explanation()).replaceAll("(.{1,78})(?: |$)", "$1\n  ").stripTrailing().split("\n", -1)));
+        }
+        if (cycles.size() > MAX_CYCLES) {
+            lines.add("... and " + count(cycles.size() - MAX_CYCLES, "more cycle"));
+        }
+    }
+
+    private static String edge(WaitGraph.Edge edge) {
+        String from = HolderText.who(edge.from().name(), "");
+        String to = HolderText.who(edge.to().name(), "");
+        if (edge.waiting() == null) {
+            return from + " runs " + to;
+        }
+        return from + " waits for " + edge.waiting().lock()
+                + (edge.reason() == WaitGraph.Reason.HOLDS ? ", held by " : ", behind ") + to;
+    }
+
+    private void addFailedJobs(List<String> lines) {
+        List<JobStatus> failed = all.jobs().stream().filter(JobStatus::hasFailed).toList();
+        if (!failed.isEmpty()) {
+            lines.add("");
+        }
+        for (JobStatus job : failed.subList(0, Math.min(MAX_JOBS, failed.size()))) {
+            JobRun last = job.history().runs().get(0);
+            lines.add("FAILED job " + job.history().job() + ": exit code " + last.exitCode() + ", "
+                    + time(job.endOf(last)) + " ago on " + HolderText.who(last.holder(), ""));
+        }
+        if (failed.size() > MAX_JOBS) {
+            lines.add("... and " + count(failed.size() - MAX_JOBS, "more failed job"));
+        }
+    }
+
+    private void addLocks(List<String> lines, int max) {
+        List<ObservedLock> matches = all.locks().stream().filter(search::matches).toList();
+        lines.add("");
+        if (matches.isEmpty()) {
+            lines.add("No locks were found"
+                    + (view.address().matches("lockers?:.*") ? " among the names that this user may inspect." : "."));
+            return;
+        }
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("LOCK", "QUEUE", "LONGEST WAIT", "HELD FOR", "HOLDER"));
+        matches.stream().limit(max).map(this::row).forEach(rows::add);
+        lines.addAll(table(rows));
+        if (matches.size() > max) {
+            lines.add("... and " + count(matches.size() - max, "more lock"));
+        }
+    }
+
+    private List<String> row(ObservedLock lock) {
+        return List.of(
+                lock.name().value(),
+                lock.waiters().isEmpty() ? "-" : Integer.toString(lock.waiters().size()),
+                lock.longestWait().map(this::time).orElse("-"),
+                lock.holders().isEmpty() ? "-" : time(lock.holders().get(0).since()),
+                notes(lock) + holders(lock));
+    }
+
+    private String notes(ObservedLock lock) {
+        return (all.graph().isInCycle(lock.name()) ? "[cycle] " : "")
+                + (lock.deadHolders() == 0 ? "" : lock.holders().size() == 1 ? "[dead] " : "[" + lock.deadHolders() + " dead] ")
+                + (lock.kind() == ObservedLock.Kind.LOCK ? "" : "[" + lock.kind().name().toLowerCase(Locale.ROOT) + "] ");
+    }
+
+    private static String holders(ObservedLock lock) {
+        if (lock.holders().isEmpty()) {
+            return "free";
+        }
+        ObservedLock.Holder first = lock.holders().get(0);
+        String liveness = first.who().liveness() == Liveness.UNKNOWN ? ", liveness unknown" : "";
+        return HolderText.who(first.who().client().name(), first.who().purpose())
+                + (first.released() ? ", released" : liveness)
+                + (first.kept() ? ", kept" : "")
+                + (lock.holders().size() == 1 ? "" : " and " + count(lock.holders().size() - 1, "other"));
+    }
+
+    private String time(Since since) {
+        Duration elapsed = view.elapsed(since);
+        return (since.atLeast() ? ">= " : "") + (elapsed.toSeconds() == 0 ? "0 s" : Durations.describe(elapsed));
+    }
+
+    private static List<String> table(List<List<String>> rows) {
+        int[] widths = IntStream.range(0, rows.get(0).size())
+                .map(column -> Math.min(MAX_COLUMN, rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0)))
+                .toArray();
+        List<String> lines = new ArrayList<>();
+        for (List<String> row : rows) {
+            StringBuilder line = new StringBuilder();
+            for (int column = 0; column < widths.length; column++) {
+                String cell = row.get(column);
+                line.append(cell).append(" ".repeat(2 + Math.max(0, widths[column] - cell.length())));
+            }
+            lines.add(line.toString().stripTrailing());
+        }
+        return lines;
+    }
+}

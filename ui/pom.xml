@@ -1,0 +1,41 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+  xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.locker</groupId>
+    <artifactId>locker-parent</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>locker-ui</artifactId>
+  <name>Locker web page</name>
+  <description>What operators see of a backend: the model and the web page. Used by the command and the server.</description>
+
+  <properties>
+    <module.name>io.locker.ui</module.name>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.locker</groupId>
+      <artifactId>locker-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.locker</groupId>
+      <artifactId>locker-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

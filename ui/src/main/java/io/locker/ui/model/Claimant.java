@@ -1,0 +1,36 @@
+package io.locker.ui.model;
+
+import io.locker.api.Liveness;
+import io.locker.api.LockInfo.Share;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a holder and a waiter have in common.
+ *
+ * @param client who holds or waits
+ * @param purpose the stated purpose; may be empty
+ * @param inside the session of the enclosing {@code locker run}, or null
+ * @param share the mode or the number of permits
+ * @param liveness what the backend knows about the session
+ */
+public record Claimant(Client client, String purpose, @Nullable String inside, Share share, Liveness liveness) {
+
+    /**
+     * One session of a client.
+     *
+     * @param session the session's id
+     * @param name the name that the client gave itself
+     */
+    public record Client(String session, String name) {}
+
+    /** Returns whether the session is known to have ended. */
+    public boolean isDead() {
+        return liveness == Liveness.DEAD;
+    }
+
+    /** Returns the session's id. */
+    public String session() {
+        return client.session();
+    }
+
+}

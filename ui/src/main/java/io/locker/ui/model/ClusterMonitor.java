@@ -1,0 +1,62 @@
+package io.locker.ui.model;
+
+import io.locker.internal.DaemonThreads;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes the nodes of a lock server for any number of viewers. It is independent of the {@link Monitor}, because a
+ * dead node must not delay the locks, and the nodes matter most when the locks cannot be read. Thread-safe.
+ */
+public final class ClusterMonitor {
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
+    private static final long TOO_OLD_NANOS = Duration.ofSeconds(30).toNanos();
+
+    private final Supplier<List<Node>> source;
+    private final TimeSource time;
+    private @Nullable Nodes latest;
+    private boolean reading;
+
+    /** A node. Its health and its numbers are null if they are unknown; the detail explains a fault. */
+    public record Node(String name, String role, @Nullable Boolean healthy, @Nullable Numbers numbers, @Nullable String detail) {}
+
+    /** What a node reports. The lag is the number of entries that it is behind the leader, or null if unknown. */
+    public record Numbers(long term, @Nullable Long lag, int sessions, int locks) {}
+
+    /** The result of a read: the nodes, or the reason why there are none. */
+    public record Nodes(List<Node> items, @Nullable String error, long readAt) {}
+
+    /** Creates a monitor. The source may block, and throws an unchecked exception if it fails. No I/O. */
+    public ClusterMonitor(Supplier<List<Node>> source, TimeSource time) {
+        this.source = source;
+        this.time = time;
+    }
+
+    /** Returns the last result if it is recent, and starts a read in the background at most every two seconds. */
+    public synchronized Optional<Nodes> look() {
+        long now = time.nanos();
+        if (!reading && (latest == null || now - latest.readAt() >= INTERVAL_NANOS)) {
+            reading = true;
+            DaemonThreads.start("locker-node-monitor", () -> publish(read()));
+        }
+        return Optional.ofNullable(latest).filter(nodes -> now - nodes.readAt() < TOO_OLD_NANOS);
+    }
+
+    /** Reads the nodes on the calling thread. */
+    public Nodes read() {
+        try {
+            return new Nodes(source.get(), null, time.nanos());
+        } catch (RuntimeException e) {
+            return new Nodes(List.of(), String.valueOf(e.getMessage()), time.nanos());
+        }
+    }
+
+    private synchronized void publish(Nodes nodes) {
+        latest = nodes;
+        reading = false;
+    }
+}

@@ -1,0 +1,40 @@
+package io.locker.ui.model;
+
+import io.locker.api.FencingToken;
+import io.locker.api.LockName;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of the timeline.
+ *
+ * @param when when it was observed, which may be later than it happened
+ * @param kind what was observed
+ * @param subject the lock and the client, or null if the entry concerns the monitor
+ * @param detail a reason, an exit code or an error, or null
+ */
+public record Event(When when, Kind kind, @Nullable Subject subject, @Nullable String detail) {
+
+    /** The number of an entry, its time on the monitor's clock, and the time of day for display. */
+    public record When(long id, long nanos, Instant timeOfDay) {}
+
+    /** The lock, and the client and the grant as far as they are known. */
+    public record Subject(LockName lock, @Nullable String client, @Nullable FencingToken token) {}
+
+    /** What was observed. */
+    public enum Kind {
+        GRANTED,
+        /** A hold is gone: released, expired, or broken by other means than this monitor. */
+        ENDED,
+        QUEUED,
+        /** A waiter is gone, and does not hold the lock. */
+        LEFT,
+        DIED,
+        BROKEN,
+        JOB,
+        STARTED,
+        PAUSED,
+        UNAVAILABLE,
+        RECOVERED
+    }
+}

@@ -1,0 +1,198 @@
+package io.locker.ui.model;
+
+import io.locker.api.LockName;
+import io.locker.api.LockStatus;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads a backend in rounds of bounded size, on one thread. A round continues the pass over all names, and then reads
+ * one batch of the locks that matter most: those that viewers have opened, and contended ones.
+ */
+final class LockReader {
+    static final int BATCH = 250;
+    static final int MAX_PAGES_PER_ROUND = 20;
+
+    /** This many fit into the heap of the command. Contended locks and dead holders may exceed it by a quarter. */
+    static final int MAX_LOCKS = 120_000;
+
+    /** A round starts no further page after this time, so a slow backend gets fewer requests. */
+    private static final long ROUND_NANOS = Duration.ofMillis(400).toNanos();
+
+    private static final ObservedLock.Claims NO_CLAIMS =
+            new ObservedLock.Claims(ObservedLock.Kind.LOCK, List.of(), List.of());
+
+    private final LockSource source;
+    private final Timeline timeline;
+    private final TimeSource time;
+    private final int capacity;
+    private final SortedMap<LockName, ObservedLock> locks = new TreeMap<>();
+    private final Map<LockName, ObservedLock> watched = new HashMap<>();
+    private final Set<LockName> readInRound = new HashSet<>();
+    private Set<LockName> wanted = Set.of();
+    private @Nullable Pass pass;
+    private @Nullable Pass lastPass;
+    private boolean complete;
+    private boolean failing;
+    private OptionalLong readAt = OptionalLong.empty();
+    private volatile OptionalLong busySince = OptionalLong.empty();
+
+    /** One pass over all names. */
+    private final class Pass {
+        final long startedAt = time.nanos();
+        final Set<LockName> unseen = new HashSet<>(locks.keySet());
+        String after = "";
+        int read;
+        int omitted;
+        Duration took = Duration.ZERO;
+    }
+
+    LockReader(LockSource source, Timeline timeline, TimeSource time, int capacity) {
+        this.source = source;
+        this.timeline = timeline;
+        this.time = time;
+        this.capacity = capacity;
+    }
+
+    /** Returns when the batch that is being read was requested. Any thread may call this method. */
+    OptionalLong busySince() {
+        return busySince;
+    }
+
+    /** Reads one round. A failure is part of the result, which then has the last known locks. */
+    Snapshot round(Set<LockName> opened) {
+        wanted = opened;
+        watched.keySet().retainAll(opened);
+        readInRound.clear();
+        RuntimeException failure = null;
+        try {
+            long start = time.nanos();
+            int pages = 1;
+            while (readPage() && pages < MAX_PAGES_PER_ROUND && time.nanos() - start < ROUND_NANOS) {
+                pages++;
+            }
+            read(mostImportant());
+        } catch (RuntimeException e) {
+            failure = e;
+            pass = null;
+            complete = false;
+        }
+        busySince = OptionalLong.empty();
+        if (failing != (failure != null)) {
+            failing = failure != null;
+            timeline.add(
+                    failing ? Event.Kind.UNAVAILABLE : Event.Kind.RECOVERED,
+                    null,
+                    failure == null ? null : failure.getMessage());
+        }
+        return new Snapshot(List.copyOf(locks.values()), Map.copyOf(watched), scan(), readAt, failure);
+    }
+
+    /** Returns whether the pass has more pages. */
+    private boolean readPage() {
+        Pass current = pass == null ? new Pass() : pass;
+        pass = current;
+        busySince = OptionalLong.of(time.nanos());
+        List<LockName> names = source.names(current.after, BATCH);
+        read(names);
+        readAt = OptionalLong.of(time.nanos());
+        current.read += names.size();
+        if (names.size() == BATCH) {
+            current.after = names.get(BATCH - 1).value();
+            return true;
+        }
+        for (LockName gone : current.unseen) {
+            ObservedLock last = locks.remove(gone);
+            if (last != null) {
+                watched.remove(gone);
+                timeline.addChanges(last, unused(gone, time.nanos()));
+            }
+        }
+        current.took = Duration.ofNanos(time.nanos() - current.startedAt);
+        lastPass = current;
+        pass = null;
+        complete = true;
+        return false;
+    }
+
+    /** If there are more contended locks than fit into a batch, they take turns. */
+    private List<LockName> mostImportant() {
+        long now = time.nanos();
+        Stream<LockName> contended = locks.values().stream()
+                .filter(ObservedLock::isContended)
+                .sorted(Comparator.comparingLong(lock -> lock.readAt() - now))
+                .map(ObservedLock::name);
+        return Stream.concat(wanted.stream(), contended)
+                .filter(name -> !readInRound.contains(name))
+                .distinct()
+                .limit(BATCH)
+                .toList();
+    }
+
+    private void read(List<LockName> names) {
+        if (names.isEmpty()) {
+            return;
+        }
+        busySince = OptionalLong.of(time.nanos());
+        List<LockStatus> statuses = source.statusOf(names);
+        readAt = OptionalLong.of(time.nanos());
+        LockTracker tracker = new LockTracker(readAt.getAsLong(), source.hasClock());
+        for (LockStatus status : statuses) {
+            ObservedLock previous = previous(status.info().name());
+            ObservedLock lock = tracker.observe(status, previous);
+            if (previous != null) {
+                timeline.addChanges(previous, lock);
+            }
+            keep(lock);
+        }
+    }
+
+    /** A lock that a whole pass did not find was unused at some time during that pass. */
+    private @Nullable ObservedLock previous(LockName name) {
+        ObservedLock known = locks.getOrDefault(name, watched.get(name));
+        boolean wasUnused = known == null && lastPass != null && lastPass.omitted == 0 && locks.size() < capacity;
+        return wasUnused && lastPass != null ? unused(name, lastPass.startedAt) : known;
+    }
+
+    private void keep(ObservedLock lock) {
+        LockName name = lock.name();
+        readInRound.add(name);
+        if (wanted.contains(name)) {
+            watched.put(name, lock);
+        }
+        if (pass != null) {
+            pass.unseen.remove(name);
+        }
+        boolean isNotable = lock.isContended() || lock.deadHolders() > 0;
+        if (lock.isIdle()) {
+            locks.remove(name);
+        } else if (locks.size() < (isNotable ? capacity + capacity / 4 : capacity) || locks.containsKey(name)) {
+            locks.put(name, lock);
+        } else if (pass != null) {
+            pass.omitted++;
+        }
+    }
+
+    private static ObservedLock unused(LockName name, long at) {
+        return new ObservedLock(name, NO_CLAIMS, 0, null, at);
+    }
+
+    private Scan scan() {
+        Duration took = lastPass == null ? null : lastPass.took;
+        Pass shown = complete ? lastPass : pass;
+        return shown == null
+                ? new Scan(false, 0, null, took, 0)
+                : new Scan(complete, shown.read, complete ? null : shown.after, took, shown.omitted);
+    }
+}

@@ -1,0 +1,32 @@
+package io.locker.ui.model;
+
+import io.locker.api.FencingToken;
+import io.locker.api.LockException;
+import io.locker.api.LockName;
+import io.locker.api.LockStatus;
+import java.util.List;
+
+/** The backend, as far as a {@link Monitor} needs it. Methods block, and throw {@link LockException} on failure. */
+public interface LockSource extends AutoCloseable {
+
+    /** Returns the address for display, without secrets. No I/O. */
+    String address();
+
+    /** Returns the names that follow the given one, in the backend's order. A short page is the last one. */
+    List<LockName> names(String after, int limit);
+
+    /** Returns the status of each lock. */
+    List<LockStatus> statusOf(List<LockName> names);
+
+    /** Returns whether the ages of attached values come from a clock of the backend. */
+    default boolean hasClock() {
+        return true;
+    }
+
+    /** Breaks a lock, or returns false if it is not held with the token. May be called during a read. */
+    boolean breakHolds(LockName name, String reason, FencingToken token);
+
+    /** Closes the connections. A later call of another method opens them again. */
+    @Override
+    void close();
+}

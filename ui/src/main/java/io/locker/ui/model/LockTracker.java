@@ -1,0 +1,175 @@
+package io.locker.ui.model;
+
+import io.locker.api.FencingToken;
+import io.locker.api.Liveness;
+import io.locker.api.LockInfo;
+import io.locker.api.LockMode;
+import io.locker.api.LockStatus;
+import io.locker.election.LeaderAttachment;
+import io.locker.ui.jobs.JobHistory;
+import io.locker.ui.jobs.RunPurpose;
+import io.locker.ui.model.ObservedLock.Holder;
+import io.locker.ui.model.ObservedLock.Kind;
+import io.locker.ui.model.ObservedLock.Value;
+import io.locker.ui.model.ObservedLock.Waiter;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Combines a read of a lock with the previous one. No backend stores when a waiter arrived, so a wait counts from the
+ * first read that showed it. An instance serves one batch of reads, whose locks share their equal claimants.
+ */
+final class LockTracker {
+    /** A claim that appears between two reads this close counts as seen from its start. */
+    private static final long PRECISE_NANOS = Duration.ofSeconds(3).toNanos();
+
+    private static final int MAX_VALUE = 256;
+
+    /** The purpose of a shard member's claims: its name and a random suffix. */
+    private static final Pattern MEMBER = Pattern.compile("(.+) [0-9a-f]{16}", Pattern.DOTALL);
+
+    private final long now;
+    private final boolean backendHasClock;
+    private final Map<Claimant, Claimant> claimants = new HashMap<>();
+
+    LockTracker(long now, boolean backendHasClock) {
+        this.now = now;
+        this.backendHasClock = backendHasClock;
+    }
+
+    /** Returns the lock as it is now. The previous observation is null if nothing is known about its past. */
+    ObservedLock observe(LockStatus status, @Nullable ObservedLock previous) {
+        LockInfo info = status.info();
+        Since firstSeen = new Since(now, previous == null || now - previous.readAt() > PRECISE_NANOS);
+        List<Holder> holders = holders(status, previous == null ? List.of() : previous.holders(), firstSeen);
+        List<Waiter> waiters = info.waiters().isEmpty()
+                ? List.of()
+                : waiters(
+                        status,
+                        previous == null ? List.of() : previous.waiters(),
+                        previous != null && tokens(previous.holders()).equals(tokens(holders)),
+                        firstSeen);
+        Value value = info.value().map(attached -> value(info, attached)).orElse(null);
+        return new ObservedLock(
+                info.name(), new ObservedLock.Claims(kind(info, value), holders, waiters), info.limit(), value, now);
+    }
+
+    private static Set<FencingToken> tokens(List<Holder> holders) {
+        return holders.stream().map(Holder::token).collect(Collectors.toSet());
+    }
+
+    private List<Holder> holders(LockStatus status, List<Holder> before, Since firstSeen) {
+        Map<FencingToken, Since> known = new HashMap<>();
+        before.forEach(holder -> known.put(holder.token(), holder.since()));
+        List<Holder> holders = new ArrayList<>();
+        for (LockInfo.Holder holder : status.info().holders()) {
+            Claimant.Client client = new Claimant.Client(holder.session(), holder.holder());
+            holders.add(new Holder(
+                    claimant(client, holder.purpose(), holder.share(), status.liveness(holder)),
+                    holder.token(),
+                    holder.heldFor().map(this::ago).orElseGet(() -> known.getOrDefault(holder.token(), firstSeen)),
+                    holder.grant().released(),
+                    holder.isKept()));
+        }
+        return List.copyOf(holders);
+    }
+
+    /**
+     * Claims have no visible id. After a grant, a waiter that has not moved forward may have been served and have
+     * queued again, so its wait starts anew.
+     */
+    private List<Waiter> waiters(LockStatus status, List<Waiter> before, boolean sameGrants, Since firstSeen) {
+        Map<List<Object>, Deque<Integer>> positions = new HashMap<>();
+        for (int i = 0; i < before.size(); i++) {
+            positions.computeIfAbsent(identity(before.get(i).who()), key -> new ArrayDeque<>()).add(i);
+        }
+        List<Waiter> waiters = new ArrayList<>();
+        for (LockInfo.Waiter waiter : status.info().waiters()) {
+            Claimant.Client client = new Claimant.Client(waiter.session(), waiter.holder());
+            Claimant who = claimant(client, waiter.purpose(), waiter.share(), status.liveness(waiter));
+            Deque<Integer> candidates = positions.getOrDefault(identity(who), new ArrayDeque<>());
+            Integer earlier = candidates.poll();
+            while (earlier != null && !sameGrants && earlier <= waiters.size()) {
+                earlier = candidates.poll();
+            }
+            waiters.add(
+                    earlier == null
+                            ? new Waiter(who, new Since(now, firstSeen.atLeast() || (!sameGrants && !before.isEmpty())), false)
+                            : new Waiter(who, before.get(earlier).since(), sameGrants));
+        }
+        return List.copyOf(waiters);
+    }
+
+    private static List<Object> identity(Claimant who) {
+        return List.of(who.client(), who.purpose(), who.share());
+    }
+
+    /** The lock server shows the sessions of other users as {@code user!id}, while a run knows only the id. */
+    private Claimant claimant(Claimant.Client client, String purpose, LockInfo.Share share, Liveness liveness) {
+        RunPurpose run = RunPurpose.decode(purpose);
+        String user = client.session().substring(0, client.session().indexOf('!') + 1);
+        String inside = run.enclosingSession() == null ? null : user + run.enclosingSession();
+        return claimants.computeIfAbsent(new Claimant(client, run.text(), inside, share, liveness), same -> same);
+    }
+
+    private Since ago(Duration age) {
+        return new Since(now - age.toNanos(), false);
+    }
+
+    private Value value(LockInfo info, LockInfo.AttachedValue attached) {
+        JobHistory job = JobHistory.isStoredIn(info)
+                ? JobHistory.from(attached, backendHasClock)
+                        .filter(history -> JobHistory.lockOf(history.job()).equals(info.name()))
+                        .orElse(null)
+                : null;
+        LeaderAttachment leader = LeaderAttachment.of(Optional.of(attached))
+                .map(whole -> new LeaderAttachment(whole.kind(), whole.token(), cut(whole.text())))
+                .orElse(null);
+        return new Value(cut(attached.text()), attached.text().length() > MAX_VALUE, ago(attached.age()), leader, job);
+    }
+
+    private static String cut(String text) {
+        if (text.length() <= MAX_VALUE) {
+            return text;
+        }
+        return text.substring(0, Character.isHighSurrogate(text.charAt(MAX_VALUE - 1)) ? MAX_VALUE - 1 : MAX_VALUE);
+    }
+
+    /** Elections and shard groups are ordinary locks to the backend, so only their form identifies them. */
+    private static Kind kind(LockInfo info, @Nullable Value value) {
+        String name = info.name().value();
+        if (info.limit() > 0) {
+            return Kind.SEMAPHORE;
+        }
+        if (name.endsWith("/members") && allClaims(info, LockMode.SHARED, true)) {
+            return Kind.MEMBERS;
+        }
+        if (name.contains("/shards/") && allClaims(info, LockMode.UPDATE, true)) {
+            return Kind.SHARD;
+        }
+        boolean hadLeader = value != null && value.leader() != null && info.isFree();
+        return hadLeader || allClaims(info, LockMode.UPDATE, false) ? Kind.ELECTION : Kind.LOCK;
+    }
+
+    /** Returns whether the lock is held, and all its claims have the mode and a purpose. */
+    private static boolean allClaims(LockInfo info, LockMode mode, boolean ofMembers) {
+        return !info.isFree()
+                && info.holders().stream().allMatch(holder -> holder.share().mode() == mode)
+                && info.waiters().stream().allMatch(waiter -> waiter.share().mode() == mode)
+                && Stream.concat(
+                                info.holders().stream().map(LockInfo.Holder::purpose),
+                                info.waiters().stream().map(LockInfo.Waiter::purpose))
+                        .allMatch(purpose -> ofMembers ? MEMBER.matcher(purpose).matches() : !purpose.isEmpty());
+    }
+}

@@ -1,0 +1,183 @@
+package io.locker.ui.model;
+
+import io.locker.api.FencingToken;
+import io.locker.api.LockException;
+import io.locker.api.LockName;
+import io.locker.internal.DaemonThreads;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes one backend for any number of viewers. Viewers are answered from memory. One thread reads the backend in
+ * rounds of bounded size, from the first look until ten seconds after the last one. Thread-safe.
+ */
+public final class Monitor implements AutoCloseable {
+    static final Duration IDLE = Duration.ofSeconds(10);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final Duration STALLED = Duration.ofSeconds(3);
+    private static final int MAX_WATCHED = 50;
+
+    private final LockSource source;
+    private final Duration interval;
+    private final TimeSource time;
+    private final Timeline timeline;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+    // Guarded by this.
+    private final Map<LockName, Long> watchedAt = new LinkedHashMap<>();
+    private long lookedAt;
+    private @Nullable LockReader reader;
+    private Overview overview = new Overview(Snapshot.empty(), null);
+
+    /** Creates a monitor that reads once a second. No I/O. */
+    public Monitor(LockSource source) {
+        this(source, INTERVAL, TimeSource.system());
+    }
+
+    /** Creates a monitor with another time between the starts of two rounds. No I/O. */
+    public Monitor(LockSource source, Duration interval, TimeSource time) {
+        this.source = source;
+        this.interval = interval;
+        this.time = time;
+        timeline = new Timeline(time);
+    }
+
+    /**
+     * Reads all locks on the calling thread, and contended ones twice, which confirms cycles.
+     *
+     * @throws LockException if the backend fails
+     */
+    public static View readOnce(LockSource source) {
+        TimeSource time = TimeSource.system();
+        LockReader reader = new LockReader(source, new Timeline(time), time, LockReader.MAX_LOCKS);
+        Snapshot snapshot;
+        do {
+            snapshot = successful(reader.round(Set.of()));
+        } while (!snapshot.scan().complete());
+        if (snapshot.locks().stream().anyMatch(ObservedLock::isContended)) {
+            snapshot = successful(reader.round(Set.of()));
+        }
+        return new View(source.address(), new Overview(snapshot, null), null, time.nanos(), List.of());
+    }
+
+    private static Snapshot successful(Snapshot snapshot) {
+        if (snapshot.failure() != null) {
+            throw snapshot.failure();
+        }
+        return snapshot;
+    }
+
+    /**
+     * Returns what is known now, and keeps the reader running. No I/O.
+     *
+     * @param visible the locks that the viewer may see, or null for all
+     */
+    public View look(@Nullable Predicate<LockName> visible) {
+        Overview shared;
+        OptionalLong busySince;
+        synchronized (this) {
+            lookedAt = time.nanos();
+            if (reader == null && !closed.isDone()) {
+                start();
+            }
+            shared = overview;
+            busySince = reader == null ? OptionalLong.empty() : reader.busySince();
+        }
+        long now = time.nanos();
+        Overview own = visible == null ? shared : new Overview(shared.snapshot(), visible);
+        return new View(
+                source.address(),
+                own,
+                error(shared.snapshot(), Duration.ofNanos(now - busySince.orElse(now))),
+                now,
+                timeline.newestFirst());
+    }
+
+    private static @Nullable String error(Snapshot snapshot, Duration busy) {
+        RuntimeException failure = snapshot.failure();
+        if (failure != null) {
+            return Optional.ofNullable(failure.getMessage()).orElseGet(failure::toString);
+        }
+        return snapshot.readAt().isPresent() && busy.compareTo(STALLED) > 0
+                ? "The backend has not answered the current read. seconds=" + busy.toSeconds()
+                : null;
+    }
+
+    /** Has the reader read a lock in each round for the next ten seconds. Only the latest 50 names count. No I/O. */
+    public synchronized void watch(LockName name) {
+        watchedAt.remove(name);
+        watchedAt.put(name, time.nanos());
+        if (watchedAt.size() > MAX_WATCHED) {
+            watchedAt.remove(watchedAt.keySet().iterator().next());
+        }
+    }
+
+    /** Returns the backend. */
+    public LockSource source() {
+        return source;
+    }
+
+    /** Adds a break to the timeline. The client is the holder that lost the lock, if it is known. */
+    public void recordBreak(LockName name, @Nullable String client, FencingToken token, String reason) {
+        timeline.add(Event.Kind.BROKEN, new Event.Subject(name, client, token), reason);
+    }
+
+    private void start() {
+        LockReader started = new LockReader(source, timeline, time, LockReader.MAX_LOCKS);
+        reader = started;
+        timeline.add(Event.Kind.STARTED, null, null);
+        DaemonThreads.start("locker-monitor", () -> run(started));
+    }
+
+    /** After a long round, the backend still gets half an interval without requests. */
+    private void run(LockReader running) {
+        try {
+            while (isWanted()) {
+                long start = time.nanos();
+                publish(new Overview(running.round(watched()), null));
+                long pause = Math.max(interval.toNanos() / 2, start + interval.toNanos() - time.nanos());
+                boolean unused = time.await(time.nanos() + pause, closed);
+            }
+            publish(new Overview(Snapshot.empty(), null));
+            source.close();
+        } finally {
+            stopped();
+        }
+    }
+
+    private synchronized boolean isWanted() {
+        return !closed.isDone() && time.nanos() - lookedAt < IDLE.toNanos();
+    }
+
+    private synchronized Set<LockName> watched() {
+        long now = time.nanos();
+        watchedAt.values().removeIf(at -> now - at >= IDLE.toNanos());
+        return Set.copyOf(watchedAt.keySet());
+    }
+
+    private synchronized void publish(Overview latest) {
+        overview = latest;
+    }
+
+    private synchronized void stopped() {
+        reader = null;
+        overview = new Overview(Snapshot.empty(), null);
+        timeline.add(Event.Kind.PAUSED, null, null);
+    }
+
+    /** Stops the reader and closes the source. */
+    @Override
+    public void close() {
+        closed.complete(null);
+        source.close();
+    }
+}

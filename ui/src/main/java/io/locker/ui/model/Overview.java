@@ -1,0 +1,144 @@
+package io.locker.ui.model;
+
+import io.locker.api.LockName;
+import io.locker.ui.model.ObservedLock.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks of one round that a viewer may see, and what follows from them. Everything is derived from the visible
+ * locks alone, so no count or cycle reveals a hidden one. Immutable.
+ */
+public final class Overview {
+    private static final Comparator<ObservedLock> LONGEST_WAIT_FIRST = Comparator.<ObservedLock, Since>comparing(
+                    lock -> lock.longestWait().orElseThrow())
+            .thenComparingInt(lock -> -lock.waiters().size());
+
+    private final Snapshot snapshot;
+    private final @Nullable Predicate<LockName> visible;
+    private final List<ObservedLock> locks;
+    private final List<ObservedLock> contended;
+    private final List<ObservedLock> elections;
+    private final List<JobStatus> jobs;
+    private final WaitGraph graph;
+    private final List<ClientSummary> clients;
+    private final List<ShardAssignment> shardGroups;
+    private final int held;
+    private final int deadHolders;
+
+    Overview(Snapshot snapshot, @Nullable Predicate<LockName> visible) {
+        this.snapshot = snapshot;
+        this.visible = visible;
+        List<ObservedLock> waitedFor = new ArrayList<>();
+        List<ObservedLock> abandoned = new ArrayList<>();
+        List<ObservedLock> quiet = new ArrayList<>();
+        List<ObservedLock> histories = new ArrayList<>();
+        for (ObservedLock lock : snapshot.locks()) {
+            if (!isVisible(lock.name())) {
+                continue;
+            }
+            if (lock.job().isPresent()) {
+                histories.add(lock);
+            } else if (lock.isContended()) {
+                waitedFor.add(lock);
+            } else {
+                (lock.deadHolders() > 0 ? abandoned : quiet).add(lock);
+            }
+        }
+        contended = waitedFor.stream().sorted(LONGEST_WAIT_FIRST).toList();
+        locks = Stream.of(contended, abandoned, quiet).flatMap(List::stream).toList();
+        elections = locks.stream().filter(lock -> lock.kind() == Kind.ELECTION).toList();
+        jobs = histories.stream()
+                .map(history -> JobStatus.of(history, name -> isVisible(name) ? find(snapshot, name) : Optional.empty()))
+                .sorted(Comparator.comparing(job -> !job.hasFailed()))
+                .toList();
+        clients = ClientSummary.of(locks);
+        graph = new WaitGraph(contended, clients);
+        shardGroups = ShardAssignment.of(locks);
+        held = (int) locks.stream().filter(lock -> !lock.holders().isEmpty()).count();
+        deadHolders = locks.stream().mapToInt(ObservedLock::deadHolders).sum();
+    }
+
+    private static Optional<ObservedLock> find(Snapshot snapshot, LockName name) {
+        ObservedLock key = new ObservedLock(name, new ObservedLock.Claims(Kind.LOCK, List.of(), List.of()), 0, null, 0);
+        int index = Collections.binarySearch(snapshot.locks(), key, Comparator.comparing(ObservedLock::name));
+        return Optional.ofNullable(index >= 0 ? snapshot.locks().get(index) : snapshot.watched().get(name));
+    }
+
+    Snapshot snapshot() {
+        return snapshot;
+    }
+
+    boolean isVisible(LockName name) {
+        return visible == null || visible.test(name);
+    }
+
+    /** Returns the progress of the reader. A viewer with limited rights learns nothing about other names. */
+    public Scan scan() {
+        Scan scan = snapshot.scan();
+        return visible == null
+                ? scan
+                : new Scan(scan.complete(), locks.size() + jobs.size(), null, scan.pass(), Math.min(1, scan.omitted()));
+    }
+
+    /** Returns the locks, without job histories: by longest wait, then those with dead holders, then by name. */
+    public List<ObservedLock> locks() {
+        return locks;
+    }
+
+    /** Returns a lock, or empty if it has not been read. An unused lock is read only if it is watched. */
+    public Optional<ObservedLock> lock(LockName name) {
+        return isVisible(name) ? find(snapshot, name) : Optional.empty();
+    }
+
+    /** Returns the locks at which a waiter is held up, by longest wait. */
+    public List<ObservedLock> contended() {
+        return contended;
+    }
+
+    /** Returns the number of waiters that are held up. */
+    public int blockedWaiters() {
+        return contended.stream().mapToInt(lock -> lock.blocked().size()).sum();
+    }
+
+    /** Returns the number of locks that have a holder. */
+    public int held() {
+        return held;
+    }
+
+    /** Returns the number of holders whose sessions have ended. */
+    public int deadHolders() {
+        return deadHolders;
+    }
+
+    /** Returns who waits for whom. */
+    public WaitGraph graph() {
+        return graph;
+    }
+
+    /** Returns the sessions that hold or await a lock; those with the longest waits come first. */
+    public List<ClientSummary> clients() {
+        return clients;
+    }
+
+    /** Returns the locks that have the form of an election. */
+    public List<ObservedLock> elections() {
+        return elections;
+    }
+
+    /** Returns the shard groups, by name. */
+    public List<ShardAssignment> shardGroups() {
+        return shardGroups;
+    }
+
+    /** Returns the jobs; those whose last run failed come first. */
+    public List<JobStatus> jobs() {
+        return jobs;
+    }
+}

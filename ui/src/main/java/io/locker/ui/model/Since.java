@@ -1,0 +1,23 @@
+package io.locker.ui.model;
+
+import java.time.Duration;
+
+/**
+ * The start of a hold or a wait.
+ *
+ * @param nanos the start, or the first observation, on the monitor's clock
+ * @param atLeast whether the real start may be much earlier
+ */
+public record Since(long nanos, boolean atLeast) implements Comparable<Since> {
+
+    /** Returns the time from the start until the given moment; never negative. */
+    public Duration until(long now) {
+        return Duration.ofNanos(Math.max(0, now - nanos));
+    }
+
+    /** Orders the earlier start first. */
+    @Override
+    public int compareTo(Since other) {
+        return Long.signum(nanos - other.nanos);
+    }
+}

@@ -1,0 +1,85 @@
+package io.locker.ui.model;
+
+import io.locker.ui.jobs.JobHistory;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** What one viewer sees at one moment. Immutable. */
+public final class View {
+    private final String address;
+    private final Overview overview;
+    private final @Nullable String error;
+    private final long lookedAt;
+    private final List<Event> events;
+
+    /** Whether the overview is current. */
+    public enum State {
+        /** Nothing has been read yet, so an empty overview means nothing. */
+        STARTING,
+        LIVE,
+        /** The last read failed or is overdue. The overview is the last known one. */
+        UNAVAILABLE
+    }
+
+    View(String address, Overview overview, @Nullable String error, long lookedAt, List<Event> events) {
+        this.address = address;
+        this.overview = overview;
+        this.error = error;
+        this.lookedAt = lookedAt;
+        this.events = events;
+    }
+
+    /** Returns the address of the backend, for display. */
+    public String address() {
+        return address;
+    }
+
+    /** Returns the locks, and what follows from them. */
+    public Overview overview() {
+        return overview;
+    }
+
+    /** Returns whether the overview is current. */
+    public State state() {
+        if (error != null) {
+            return State.UNAVAILABLE;
+        }
+        return overview.snapshot().readAt().isPresent() ? State.LIVE : State.STARTING;
+    }
+
+    /** Returns why the backend is unavailable. */
+    public Optional<String> error() {
+        return Optional.ofNullable(error);
+    }
+
+    /** Returns the time since the last successful read. */
+    public Optional<Duration> age() {
+        OptionalLong readAt = overview.snapshot().readAt();
+        return readAt.isPresent() ? Optional.of(ago(readAt.getAsLong())) : Optional.empty();
+    }
+
+    /** Returns the time since a moment on the monitor's clock. */
+    public Duration ago(long nanos) {
+        return new Since(nanos, false).until(lookedAt);
+    }
+
+    /** Returns how long a hold or a wait has lasted. During an outage nobody knows, so it counts to the last read. */
+    public Duration elapsed(Since since) {
+        return since.until(error == null ? lookedAt : overview.snapshot().readAt().orElse(lookedAt));
+    }
+
+    /** Returns the entries of the timeline that the viewer may see, newest first. */
+    public List<Event> events() {
+        return events.stream().filter(this::isVisible).toList();
+    }
+
+    private boolean isVisible(Event event) {
+        Event.Subject subject = event.subject();
+        return subject == null
+                || overview.isVisible(
+                        event.kind() == Event.Kind.JOB ? JobHistory.lockOf(subject.lock()) : subject.lock());
+    }
+}

@@ -1,0 +1,5 @@
+/** What an operator sees of a backend: one reader observes the locks, and each viewer gets an overview. */
+@NullMarked
+package io.locker.ui.model;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,196 @@
+package io.locker.ui.web;
+
+import io.locker.api.FencingToken;
+import io.locker.api.LockException;
+import io.locker.api.LockName;
+import io.locker.api.NotPermittedException;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.ui.model.ClusterMonitor;
+import io.locker.ui.model.Monitor;
+import io.locker.ui.model.ObservedLock;
+import io.locker.ui.model.Overview;
+import io.locker.ui.model.Search;
+import io.locker.ui.model.View;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON routes of the page. The transport checks the origin and the login. Only a break blocks. Thread-safe. */
+public final class UiApi {
+    private static final Set<String> READS =
+            Set.of("status", "locks", "lock", "blocking", "clients", "elections", "shards", "jobs", "timeline", "nodes");
+    private static final int DEFAULT_ITEMS = 50;
+    private static final int MAX_ITEMS = 500;
+    private static final int CLAIMS_IN_LIST = 3;
+    private static final int MAX_REASON = 200;
+
+    private final Monitor monitor;
+    private final @Nullable ClusterMonitor cluster;
+
+    /** Creates the routes. The cluster is null unless the backend is the lock server. */
+    public UiApi(Monitor monitor, @Nullable ClusterMonitor cluster) {
+        this.monitor = monitor;
+        this.cluster = cluster;
+    }
+
+    /** Answers a request {@linkplain UiRequest#isForApi() for data}. */
+    public UiResponse answer(UiRequest request, Viewer viewer) {
+        String route = request.path().substring("api/".length());
+        try {
+            if (route.equals("break")) {
+                requireMethod(request, "POST");
+                return breakHolds(request, viewer);
+            }
+            if (!READS.contains(route)) {
+                return UiResponse.error(404, "not-found", "There is no such route. path=" + request.path());
+            }
+            requireMethod(request, "GET");
+            return UiResponse.json(200, read(route, new Parameters(request.query()), viewer));
+        } catch (RefusedException e) {
+            return e.response();
+        }
+    }
+
+    private static void requireMethod(UiRequest request, String method) {
+        if (!request.method().equals(method)) {
+            throw new RefusedException(405, "bad-method", "This path requires another method. method=" + method);
+        }
+    }
+
+    private JsonObject read(String route, Parameters query, Viewer viewer) {
+        if (route.equals("lock")) {
+            watch(query.lockName(), viewer);
+        }
+        View view = monitor.look(viewer.restriction().orElse(null));
+        Overview all = view.overview();
+        ViewJson json = new ViewJson(view);
+        Search search = new Search(query.text("q"));
+        Listing out = new Listing(new JsonObject().put("status", json.status(viewer, cluster != null)), query);
+        return switch (route) {
+            case "locks" ->
+                out.page(all.locks(), only(query.text("only")).and(search::matches), lock -> json.lock(lock, CLAIMS_IN_LIST));
+            case "lock" -> oneLock(out.response(), view, query.lockName(), viewer);
+            case "blocking" ->
+                out.response()
+                        .put("total", all.graph().edges().size())
+                        .put("edges", all.graph().edges().stream().limit(MAX_ITEMS).map(json::edge).toList())
+                        .put("cycles", all.graph().cycles().stream().map(json::cycle).toList());
+            case "clients" -> out.page(all.clients(), client -> search.matches(client.client()), json::client);
+            case "elections" -> out.page(all.elections(), search::matches, json::election);
+            case "shards" -> out.page(all.shardGroups(), group -> search.matches(group.name()), ViewJson::shardGroup);
+            case "jobs" -> out.page(all.jobs(), job -> search.matches(job.history().job().value()), json::job);
+            case "timeline" -> out.page(view.events(), search::matches, json::event);
+            case "nodes" -> nodes(out.response(), view, viewer);
+            default -> out.response();
+        };
+    }
+
+    /** A response under construction, and the query that selects a page of a list. */
+    private record Listing(JsonObject response, Parameters query) {
+        <T> JsonObject page(List<T> items, Predicate<T> filter, Function<T, JsonObject> format) {
+            int offset = query.number("offset", 0, Integer.MAX_VALUE, 0);
+            int limit = query.number("limit", 1, MAX_ITEMS, DEFAULT_ITEMS);
+            List<T> matches = items.stream().filter(filter).toList();
+            return response.put("total", matches.size())
+                    .put("offset", offset)
+                    .put("items", matches.stream().skip(offset).limit(limit).map(format).toList());
+        }
+    }
+
+    private static Predicate<ObservedLock> only(String filter) {
+        return switch (filter) {
+            case "" -> lock -> true;
+            case "contended" -> ObservedLock::isContended;
+            case "dead" -> lock -> lock.deadHolders() > 0;
+            default -> throw RefusedException.badRequest("The filter must be contended or dead. only=" + filter);
+        };
+    }
+
+    private void watch(LockName name, Viewer viewer) {
+        if (viewer.restriction().filter(visible -> !visible.test(name)).isPresent()) {
+            throw new RefusedException(403, "forbidden", "The user may not inspect this lock. name=" + name);
+        }
+        monitor.watch(name);
+    }
+
+    private static JsonObject oneLock(JsonObject response, View view, LockName name, Viewer viewer) {
+        ViewJson json = new ViewJson(view);
+        Optional<ObservedLock> lock = view.overview().lock(name);
+        Stream<JsonObject> job = view.overview().jobs().stream()
+                .filter(one -> one.history().job().equals(name))
+                .map(json::job);
+        Stream<JsonObject> events = view.events().stream()
+                .filter(event -> event.subject() != null && event.subject().lock().equals(name))
+                .map(json::event);
+        return response.put("known", lock.isPresent())
+                .put("lock", lock.map(known -> json.lock(known, MAX_ITEMS)))
+                .put("mayBreak", viewer.breaking() == Viewer.Breaking.ON && viewer.mayBreak(name))
+                .put("job", job.findFirst())
+                .put("events", events.limit(DEFAULT_ITEMS).toList());
+    }
+
+    private JsonObject nodes(JsonObject response, View view, Viewer viewer) {
+        if (cluster == null || !viewer.maySeeNodes()) {
+            String why = cluster == null ? "Only the lock server has nodes." : "Only administrators may see the nodes.";
+            return response.put("known", true).put("ageMillis", null).put("error", why).put("items", List.of());
+        }
+        Optional<ClusterMonitor.Nodes> nodes = cluster.look();
+        return response.put("known", nodes.isPresent())
+                .put("ageMillis", nodes.map(read -> view.ago(read.readAt())))
+                .put("error", nodes.map(ClusterMonitor.Nodes::error))
+                .put("items", nodes.stream().flatMap(read -> read.items().stream()).map(ViewJson::node).toList());
+    }
+
+    private UiResponse breakHolds(UiRequest request, Viewer viewer) {
+        if (viewer.breaking() != Viewer.Breaking.ON) {
+            return viewer.breaking() == Viewer.Breaking.OFF
+                    ? UiResponse.error(403, "read-only", "This page is read-only; breaking locks is not switched on.")
+                    : UiResponse.error(401, "login-required", "Breaking a lock requires a login.");
+        }
+        if (!request.contentType().toLowerCase(Locale.ROOT).startsWith("application/x-www-form-urlencoded")) {
+            throw RefusedException.badRequest("The body must be a form. type=" + request.contentType());
+        }
+        Parameters form = new Parameters(request.body());
+        LockName name = form.lockName();
+        FencingToken token = form.token();
+        String reason = form.text("reason");
+        if (reason.isBlank() || reason.length() > MAX_REASON || reason.chars().anyMatch(Character::isISOControl)) {
+            throw RefusedException.badRequest("The reason must be one line of 1 to 200 characters.");
+        }
+        String holder = holderOf(name, token);
+        try {
+            if (!viewer.breakHolds(name, reason, token)) {
+                return UiResponse.error(
+                        409, "hold-changed", "The lock is no longer held with this token. name=" + name + " token=" + token);
+            }
+        } catch (LockException e) {
+            return failure(e);
+        }
+        monitor.recordBreak(name, holder, token, reason);
+        return UiResponse.json(200, new JsonObject().put("broken", true));
+    }
+
+    private @Nullable String holderOf(LockName name, FencingToken token) {
+        return monitor.look(null).overview().lock(name).stream()
+                .flatMap(lock -> lock.holders().stream())
+                .filter(holder -> holder.token().equals(token))
+                .map(holder -> holder.who().client().name())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static UiResponse failure(LockException failure) {
+        String message = String.valueOf(failure.getMessage());
+        if (failure instanceof NotPermittedException) {
+            return UiResponse.error(403, "forbidden", message);
+        }
+        return failure instanceof OutcomeUnknownException
+                ? UiResponse.error(504, "outcome-unknown", message)
+                : UiResponse.error(503, "unavailable", message);
+    }
+}

@@ -1,0 +1,26 @@
+package io.locker.ui.web;
+
+/**
+ * A request of the page.
+ *
+ * @param method the HTTP method
+ * @param target the path relative to the page, and the query, as they were sent: {@code api/locks?q=a%2Fb}
+ * @param contentType the media type of the body; empty if there is none
+ * @param body the body, which is a form
+ */
+public record UiRequest(String method, String target, String contentType, String body) {
+
+    /** Returns whether the request is for data, which need a {@link Viewer}, instead of a file of the page. */
+    public boolean isForApi() {
+        return target.startsWith("api/");
+    }
+
+    String path() {
+        int mark = target.indexOf('?');
+        return mark < 0 ? target : target.substring(0, mark);
+    }
+
+    String query() {
+        return target.substring(Math.min(target.length(), path().length() + 1));
+    }
+}

@@ -1,0 +1,47 @@
+package io.locker.ui.web;
+
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A response for the page. Its body is text, and is sent in UTF-8.
+ *
+ * @param status the HTTP status code
+ * @param type the media type
+ * @param text the body
+ */
+public record UiResponse(int status, String type, String text) {
+    private static final Map<String, String> HEADERS = Map.of(
+            "Content-Security-Policy",
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self';"
+                    + " base-uri 'none'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'",
+            "Cache-Control", "no-store",
+            "X-Content-Type-Options", "nosniff",
+            "Referrer-Policy", "same-origin",
+            "Cross-Origin-Resource-Policy", "same-origin",
+            "Cross-Origin-Opener-Policy", "same-origin");
+
+    static UiResponse json(int status, JsonObject object) {
+        return new UiResponse(status, "application/json", object.toString());
+    }
+
+    /** Returns an error with a code for the page and a message for people. */
+    public static UiResponse error(int status, String code, String message) {
+        return json(status, new JsonObject().put("error", code).put("message", message));
+    }
+
+    /** Returns the body. */
+    public byte[] body() {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Returns the headers that the transport must send, besides the type and the length. */
+    public Map<String, String> headers() {
+        Map<String, String> headers = new HashMap<>(HEADERS);
+        if (status == 401) {
+            headers.put("WWW-Authenticate", "Bearer");
+        }
+        return headers;
+    }
+}
