@@ -38,9 +38,7 @@ public final class Benchmarks {
                 "commits", new Kind("file: uncontended, against bare SQLite commits", UncontendedFileStoreTrial::new));
         kinds.put("handover", new Kind("file: one lock, several processes and threads", HandOverTrial::new));
         kinds.put("crash", new Kind("file: from the kill of a holder to the next holder", FileKilledHolderTrial::new));
-        kinds.put(
-                "peers",
-                new Kind("new names and turns, beside other libraries' locks", LibrariesTrial::new));
+        kinds.put("peers", new Kind("new names and turns, beside other libraries' locks", LibrariesTrial::new));
         kinds.put("kept", new Kind("kept locks on each backend, beside other libraries", KeptLockTrial::new));
         kinds.put("queue", new Kind("redis: and postgresql:, the bytes of a long queue", QueueTrafficTrial::new));
         kinds.put("merge", new Kind("one row and many callers: a lock for each, beside merging", MergeTrial::new));

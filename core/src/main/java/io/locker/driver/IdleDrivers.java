@@ -29,7 +29,9 @@ final class IdleDrivers {
             drivers.add(driver);
             if (timer == null && !client.isClosed()) {
                 timer = client.time()
-                        .at(client.time().nanos() + interval, () -> client.threads().request(this::check));
+                        .at(
+                                client.time().nanos() + interval,
+                                () -> client.threads().request(this::check));
             }
         } finally {
             mutex.unlock();

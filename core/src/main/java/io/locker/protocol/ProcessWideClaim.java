@@ -173,7 +173,9 @@ public abstract class ProcessWideClaim {
 
     /** Whether the lock may go to the next in its queue: there is one, and others have not waited for too long. */
     final boolean mayBeHandedOver(long now) {
-        return !localQueue.isEmpty() && new FencingToken(held().token()).next().isPresent() && (!contended || quota > 0 || (most > 0 && now - servesUntil < 0));
+        return !localQueue.isEmpty()
+                && new FencingToken(held().token()).next().isPresent()
+                && (!contended || quota > 0 || (most > 0 && now - servesUntil < 0));
     }
 
     /** Passes the lock to the next in its queue, with the next token. */

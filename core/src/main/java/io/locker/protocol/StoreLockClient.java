@@ -312,7 +312,8 @@ public final class StoreLockClient {
         acceptRecord(
                 response instanceof BackendResponse.Written answer
                         ? answer.result().record()
-                        : ((BackendResponse.CurrentRecord) response).record(), planned);
+                        : ((BackendResponse.CurrentRecord) response).record(),
+                planned);
         if (planned != null) {
             planned.markAnswered();
             Set<String> missed = planned.missedKeepers(decoded, claims.sessions());
@@ -345,7 +346,9 @@ public final class StoreLockClient {
         lastRecordRequestAt = lastRequestAt;
         mustRead = false;
         LockState own = planned == null ? null : planned.writtenIn(record);
-        decoded = own == null ? decoded.next(record, dead, settings.limits()) : DecodedRecord.of(own, record, dead, settings.limits());
+        decoded = own == null
+                ? decoded.next(record, dead, settings.limits())
+                : DecodedRecord.of(own, record, dead, settings.limits());
         if (!ended.isEmpty()) {
             ended.retainAll(decoded.coming().sessions());
         }
@@ -454,7 +457,8 @@ public final class StoreLockClient {
     /** Returns whether this client can be dropped. An empty record is not worth keeping: a new client assumes one. */
     public boolean isIdle(long now) {
         boolean sawEmptyRecord = lastRecordRequest != 0 && decoded.record().isEmpty();
-        return !hasWork(now) && (sawEmptyRecord || now - idleSince >= settings.pace().keep());
+        return !hasWork(now)
+                && (sawEmptyRecord || now - idleSince >= settings.pace().keep());
     }
 
     /** Returns the updates since the last call, in order. */

@@ -28,7 +28,8 @@ final class NewNamesTest {
 
     private final CountingTime time = new CountingTime();
     private final ObservedStore store = new ObservedStore(time);
-    private final LockerOptions options = LockerOptions.defaults().withTime(time).withLease(Duration.ofDays(2));
+    private final LockerOptions options =
+            LockerOptions.defaults().withTime(time).withLease(Duration.ofDays(2));
 
     @AutoClose
     private final Locker locker = Locker.using(store.backend(), options);

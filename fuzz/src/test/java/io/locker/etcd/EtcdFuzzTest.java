@@ -3,19 +3,19 @@ package io.locker.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.Status;
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
-import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.etcd.proto.KeyValue;
 import io.locker.etcd.proto.OperationResult;
 import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.TxnResponse;
-import io.grpc.Status;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.locker.api.BackendUnavailableException;
 import io.locker.fuzz.RefusalChecks;
 import io.locker.spi.BackendUri;
+import io.locker.spi.StoreSessions.WakeListener;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -56,9 +56,11 @@ class EtcdFuzzTest {
     }
 
     private static byte[] response(String key, long revision) {
-        KeyValue.Builder entry = KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)).setModRevision(revision);
+        KeyValue.Builder entry =
+                KeyValue.newBuilder().setKey(ByteString.copyFromUtf8(key)).setModRevision(revision);
         return TxnResponse.newBuilder()
-                .addResults(OperationResult.newBuilder().setRange(RangeResponse.newBuilder().addKvs(entry)))
+                .addResults(OperationResult.newBuilder()
+                        .setRange(RangeResponse.newBuilder().addKvs(entry)))
                 .build()
                 .toByteArray();
     }

@@ -7,6 +7,9 @@ import static io.locker.etcd.EtcdRequests.put;
 import static io.locker.etcd.EtcdRequests.txn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.locker.api.LockName;
+import io.locker.etcd.EtcdRequests.KeyRange;
+import io.locker.etcd.EtcdTxnBatcher.Commit;
 import io.locker.etcd.proto.Compare;
 import io.locker.etcd.proto.KeyValue;
 import io.locker.etcd.proto.Operation;
@@ -14,9 +17,6 @@ import io.locker.etcd.proto.RangeRequest;
 import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
-import io.locker.api.LockName;
-import io.locker.etcd.EtcdRequests.KeyRange;
-import io.locker.etcd.EtcdTxnBatcher.Commit;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -113,7 +113,8 @@ final class EtcdBackend implements StoreBackend {
     /** Posts with ordered ids if {@link EtcdInboxBounds} allows it, and otherwise with unordered ones. */
     private TxnRequest postTxn(EtcdLockKeys keys, List<String> requests, List<Operation> wakeUps) {
         List<Operation> unordered = postOperations(keys, "", requests, wakeUps);
-        if (requests.isEmpty() || unordered.stream().mapToInt(Operation::getSerializedSize).sum() > MAX_ORDERED_POST_BYTES) {
+        if (requests.isEmpty()
+                || unordered.stream().mapToInt(Operation::getSerializedSize).sum() > MAX_ORDERED_POST_BYTES) {
             return txn(unordered);
         }
         long revision = client.highestRevision();
@@ -181,7 +182,8 @@ final class EtcdBackend implements StoreBackend {
         }
         List<Compare> compares = new ArrayList<>(List.of(exists(keys.inboxMarker())));
         keys.between(swap.taken().all() ? keys.request("") : keys.inboxMarker(), keys.end())
-                .forEach(unchanged -> compares.add(noneCreatedAfter(unchanged, marked.getHeader().getRevision())));
+                .forEach(unchanged -> compares.add(
+                        noneCreatedAfter(unchanged, marked.getHeader().getRevision())));
         return swapIf(keys, compares, swap, deadline);
     }
 
@@ -221,7 +223,8 @@ final class EtcdBackend implements StoreBackend {
                 || (long) document.length() * wake.size() > MAX_CARRIED_CHARACTERS) {
             return sessions.wakeUps(swap.name().value(), wake);
         }
-        List<Operation> asKnown = sessions.wakeUps(EtcdWakeUp.carrying(swap.name(), document, swap.taken().all()), wake);
+        List<Operation> asKnown = sessions.wakeUps(
+                EtcdWakeUp.carrying(swap.name(), document, swap.taken().all()), wake);
         if (swap.taken().all() || swap.taken().ids().size() > MAX_CARRIED_OPERATIONS) {
             return asKnown;
         }
@@ -248,9 +251,8 @@ final class EtcdBackend implements StoreBackend {
             RangeRequest request = EtcdRequests.listKeys(KeyRange.toEndOfPrefix(from, locks + prefix), KEYS_PER_PAGE);
             page = client.callIdempotent(EtcdMethods.RANGE, request, deadline);
             for (KeyValue entry : page.getKvsList()) {
-String key = entry.getKey().toStringUtf8();
-                EtcdLockKeys.lockName(key.substring(locks.length()))
-                        .ifPresent(names::add);
+                String key = entry.getKey().toStringUtf8();
+                EtcdLockKeys.lockName(key.substring(locks.length())).ifPresent(names::add);
                 from = key + "\0";
             }
         } while (page.getMore() && names.size() < limit);

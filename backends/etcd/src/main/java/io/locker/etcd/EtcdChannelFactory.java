@@ -53,7 +53,10 @@ final class EtcdChannelFactory implements AutoCloseable {
                 .flowControlWindow(WINDOW_BYTES)
                 .disableRetry()
                 .disableServiceConfigLookUp();
-        return (tls == null ? builder.usePlaintext() : builder.sslContext(withHttp2(tls.load().context()))).build();
+        return (tls == null
+                        ? builder.usePlaintext()
+                        : builder.sslContext(withHttp2(tls.load().context())))
+                .build();
     }
 
     /** Wraps the JDK's context, so that its system properties and its defaults apply. gRPC verifies the host name. */

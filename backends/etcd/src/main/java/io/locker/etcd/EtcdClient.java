@@ -1,6 +1,8 @@
 package io.locker.etcd;
 
 import io.grpc.MethodDescriptor;
+import io.locker.api.BackendUnavailableException;
+import io.locker.etcd.EtcdException.Kind;
 import io.locker.etcd.EtcdTransport.Target;
 import io.locker.etcd.proto.Header;
 import io.locker.etcd.proto.KeyValue;
@@ -10,8 +12,6 @@ import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
 import io.locker.etcd.proto.WatchResponse;
-import io.locker.api.BackendUnavailableException;
-import io.locker.etcd.EtcdException.Kind;
 import io.locker.internal.Credentials;
 import io.locker.internal.HostRotation;
 import io.locker.internal.RevisionCatchUp;
@@ -92,7 +92,8 @@ final class EtcdClient implements AutoCloseable {
         for (List<Operation> reads :
                 EtcdRequests.chunks(ranges.stream().map(EtcdRequests::get).toList(), RANGES_PER_TXN)) {
             callIdempotent(EtcdMethods.TXN, EtcdRequests.txn(reads), deadline)
-                    .getResultsList().forEach(result -> found.add(result.getRange().getKvsList()));
+                    .getResultsList()
+                    .forEach(result -> found.add(result.getRange().getKvsList()));
         }
         if (found.size() != ranges.size()) {
             throw new BackendUnavailableException("The response of etcd is incomplete. address=" + address, null);
@@ -118,8 +119,12 @@ final class EtcdClient implements AutoCloseable {
     void catchUp(String key, long deadline) {
         revisions.catchUp(
                 deadline,
-                () -> callIdempotent(EtcdMethods.TXN, EtcdRequests.txn(List.of(EtcdRequests.put(key, new byte[0]))), deadline)
-.getHeader().getRevision());
+                () -> callIdempotent(
+                                EtcdMethods.TXN,
+                                EtcdRequests.txn(List.of(EtcdRequests.put(key, new byte[0]))),
+                                deadline)
+                        .getHeader()
+                        .getRevision());
     }
 
     /** Sends what does no harm if it is done twice; throws BackendUnavailableException. */
@@ -140,7 +145,8 @@ final class EtcdClient implements AutoCloseable {
         }
     }
 
-    private <Q, R> R call(MethodDescriptor<Q, R> method, Q request, boolean idempotent, long deadline) throws EtcdException {
+    private <Q, R> R call(MethodDescriptor<Q, R> method, Q request, boolean idempotent, long deadline)
+            throws EtcdException {
         if (time.nanos() - deadline >= 0) {
             throw new BackendUnavailableException("No answer came from etcd in time. address=" + address, null);
         }
@@ -177,7 +183,10 @@ final class EtcdClient implements AutoCloseable {
             String usedToken = isLogin ? "" : token(deadline);
             round = nextAttempt(round, deadline);
             try {
-                R response = transport.call(new Target(round.host(), usedToken), method, request,
+                R response = transport.call(
+                        new Target(round.host(), usedToken),
+                        method,
+                        request,
                         idempotent ? round.deadline() : writeDeadline(deadline));
                 round.succeeded();
                 return response;
@@ -264,7 +273,8 @@ final class EtcdClient implements AutoCloseable {
 
     private String logIn(Credentials login, long deadline) {
         try {
-            return call(EtcdMethods.LOGIN, EtcdRequests.login(login), true, deadline).getToken();
+            return call(EtcdMethods.LOGIN, EtcdRequests.login(login), true, deadline)
+                    .getToken();
         } catch (EtcdException e) {
             if (e.kind() == Kind.LOGIN_DISABLED) {
                 return "";

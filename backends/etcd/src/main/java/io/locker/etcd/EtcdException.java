@@ -1,16 +1,13 @@
 package io.locker.etcd;
 
 import io.grpc.Status;
-import java.util.Objects;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
-import java.net.ConnectException;
-import java.net.HttpURLConnection;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /** The failure of one request at one member: what it means for the request, and a sentence for the user. */
@@ -107,9 +104,13 @@ final class EtcdException extends Exception {
         if (status.getCode() == Status.Code.UNIMPLEMENTED) {
             return new EtcdException(Kind.MEMBER_UNUSABLE, NOT_ETCD, said, null);
         }
-        boolean unanswered = status.getCause() != null || (status.getCode() == Status.Code.UNAVAILABLE && !said.contains("etcdserver:"));
+        boolean unanswered = status.getCause() != null
+                || (status.getCode() == Status.Code.UNAVAILABLE && !said.contains("etcdserver:"));
         return new EtcdException(
-                Kind.UNKNOWN, unanswered ? "No answer came from etcd." : "A request to etcd failed.", said, status.getCause());
+                Kind.UNKNOWN,
+                unanswered ? "No answer came from etcd." : "A request to etcd failed.",
+                said,
+                status.getCause());
     }
 
     /** Interprets a failure to connect, before which no request was sent. */
@@ -118,7 +119,10 @@ final class EtcdException extends Exception {
         Throwable cause = status.getCause();
         if (!new BackendUnavailableException("", cause).mayPass()) {
             return new EtcdException(
-                    Kind.MEMBER_UNUSABLE, "TLS with etcd failed; check ca, cert, key and the name of the host.", said, cause);
+                    Kind.MEMBER_UNUSABLE,
+                    "TLS with etcd failed; check ca, cert, key and the name of the host.",
+                    said,
+                    cause);
         }
         if (NOT_HTTP_2.matcher(said).find()) {
             return new EtcdException(Kind.MEMBER_UNUSABLE, NOT_ETCD, said, cause);
@@ -128,7 +132,9 @@ final class EtcdException extends Exception {
 
     private static String detail(Status status) {
         Throwable cause = status.getCause();
-        return cause != null ? cause.toString() : status.getCode() + " " + Objects.requireNonNullElse(status.getDescription(), "");
+        return cause != null
+                ? cause.toString()
+                : status.getCode() + " " + Objects.requireNonNullElse(status.getDescription(), "");
     }
 
     /** This failure, with what is wrong with members that cannot be used at all. */

@@ -2,12 +2,12 @@ package io.locker.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.locker.etcd.proto.Operation;
-import io.locker.etcd.proto.TxnResponse;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.FencingToken;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.etcd.proto.Operation;
+import io.locker.etcd.proto.TxnResponse;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.spi.BackendUri;
@@ -91,7 +91,10 @@ public final class EtcdGuard implements AutoCloseable {
                 client.deadline());
         if (response.getSucceeded()) {
             throw new StaleTokenException(
-                    offer, storedToken(fence, EtcdLockKeys.found(response).get(0).getValue().toStringUtf8()));
+                    offer,
+                    storedToken(
+                            fence,
+                            EtcdLockKeys.found(response).get(0).getValue().toStringUtf8()));
         }
     }
 

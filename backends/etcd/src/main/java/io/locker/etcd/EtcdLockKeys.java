@@ -1,14 +1,14 @@
 package io.locker.etcd;
 
-import io.locker.etcd.proto.KeyValue;
-import io.locker.etcd.proto.Operation;
-import io.locker.etcd.proto.TxnResponse;
-import java.util.ArrayList;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.etcd.EtcdRequests.KeyRange;
+import io.locker.etcd.proto.KeyValue;
+import io.locker.etcd.proto.Operation;
+import io.locker.etcd.proto.TxnResponse;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,8 @@ record EtcdLockKeys(String document, String lowerBound) {
     /** Returns the keys and values that all ranges of a transaction found. */
     static List<KeyValue> found(TxnResponse response) {
         List<KeyValue> found = new ArrayList<>();
-        response.getResultsList().forEach(result -> found.addAll(result.getRange().getKvsList()));
+        response.getResultsList()
+                .forEach(result -> found.addAll(result.getRange().getKvsList()));
         return found;
     }
 
@@ -99,7 +100,9 @@ record EtcdLockKeys(String document, String lowerBound) {
         List<InboxEntry> inbox = found.stream()
                 .filter(entry -> entry.getKey().toStringUtf8().startsWith(prefix))
                 .sorted(Comparator.comparingLong(KeyValue::getCreateRevision))
-                .map(entry -> new InboxEntry(entry.getKey().toStringUtf8().substring(prefix.length()), entry.getValue().toStringUtf8()))
+                .map(entry -> new InboxEntry(
+                        entry.getKey().toStringUtf8().substring(prefix.length()),
+                        entry.getValue().toStringUtf8()))
                 .toList();
         return new LockRecord(text == null ? 0 : revision, 0, text, inbox, 0);
     }

@@ -37,11 +37,10 @@ final class EtcdMethods {
     static final MethodDescriptor<LoginRequest, LoginResponse> LOGIN =
             unary("Auth/Authenticate", LoginRequest.getDefaultInstance(), LoginResponse.getDefaultInstance());
 
-    static final MethodDescriptor<WatchRequest, WatchResponse> WATCH = unary(
-                    "Watch/Watch", WatchRequest.getDefaultInstance(), WatchResponse.getDefaultInstance())
-            .toBuilder()
-            .setType(MethodType.BIDI_STREAMING)
-            .build();
+    static final MethodDescriptor<WatchRequest, WatchResponse> WATCH =
+            unary("Watch/Watch", WatchRequest.getDefaultInstance(), WatchResponse.getDefaultInstance()).toBuilder()
+                    .setType(MethodType.BIDI_STREAMING)
+                    .build();
 
     private EtcdMethods() {}
 

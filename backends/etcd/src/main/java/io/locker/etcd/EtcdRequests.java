@@ -49,7 +49,10 @@ final class EtcdRequests {
     }
 
     static RangeRequest range(KeyRange keys) {
-        return RangeRequest.newBuilder().setKey(keys.from()).setRangeEnd(keys.end()).build();
+        return RangeRequest.newBuilder()
+                .setKey(keys.from())
+                .setRangeEnd(keys.end())
+                .build();
     }
 
     static RangeRequest listKeys(KeyRange keys, int limit) {
@@ -57,7 +60,9 @@ final class EtcdRequests {
     }
 
     static WatchRequest watch(String key) {
-        return WatchRequest.newBuilder().setCreate(WatchRequest.Create.newBuilder().setKey(bytes(key))).build();
+        return WatchRequest.newBuilder()
+                .setCreate(WatchRequest.Create.newBuilder().setKey(bytes(key)))
+                .build();
     }
 
     static LeaseRequest lease(long id) {
@@ -65,11 +70,18 @@ final class EtcdRequests {
     }
 
     static LoginRequest login(Credentials login) {
-        return LoginRequest.newBuilder().setUser(login.user()).setPassword(Objects.requireNonNull(login.password())).build();
+        return LoginRequest.newBuilder()
+                .setUser(login.user())
+                .setPassword(Objects.requireNonNull(login.password()))
+                .build();
     }
 
     static TxnRequest txn(List<Compare> compares, List<Operation> success, List<Operation> failure) {
-        return TxnRequest.newBuilder().addAllCompares(compares).addAllSuccess(success).addAllFailure(failure).build();
+        return TxnRequest.newBuilder()
+                .addAllCompares(compares)
+                .addAllSuccess(success)
+                .addAllFailure(failure)
+                .build();
     }
 
     static TxnRequest txn(List<Operation> operations) {
@@ -79,32 +91,48 @@ final class EtcdRequests {
     // Compares. Over a range, they must hold for each key; a key that is absent has the revision 0.
 
     static Compare modifiedAt(String key, long revision) {
-        return compare(KeyRange.only(key), Target.MOD, Relation.EQUAL).setModRevision(revision).build();
+        return compare(KeyRange.only(key), Target.MOD, Relation.EQUAL)
+                .setModRevision(revision)
+                .build();
     }
 
     static Compare modifiedBefore(String key, long revision) {
-        return compare(KeyRange.only(key), Target.MOD, Relation.LESS).setModRevision(revision).build();
+        return compare(KeyRange.only(key), Target.MOD, Relation.LESS)
+                .setModRevision(revision)
+                .build();
     }
 
     static Compare onLease(String key, long lease) {
-        return compare(KeyRange.only(key), Target.LEASE, Relation.EQUAL).setLease(lease).build();
+        return compare(KeyRange.only(key), Target.LEASE, Relation.EQUAL)
+                .setLease(lease)
+                .build();
     }
 
     static Compare exists(String key) {
-        return compare(KeyRange.only(key), Target.CREATE, Relation.GREATER).setCreateRevision(0).build();
+        return compare(KeyRange.only(key), Target.CREATE, Relation.GREATER)
+                .setCreateRevision(0)
+                .build();
     }
 
     static Compare noneCreatedAfter(KeyRange keys, long revision) {
-        return compare(keys, Target.CREATE, Relation.LESS).setCreateRevision(revision + 1).build();
+        return compare(keys, Target.CREATE, Relation.LESS)
+                .setCreateRevision(revision + 1)
+                .build();
     }
 
     /** Compares bytes; false if the key is absent. */
     static Compare valueGreater(String key, byte[] value) {
-        return compare(KeyRange.only(key), Target.VALUE, Relation.GREATER).setValue(ByteString.copyFrom(value)).build();
+        return compare(KeyRange.only(key), Target.VALUE, Relation.GREATER)
+                .setValue(ByteString.copyFrom(value))
+                .build();
     }
 
     private static Compare.Builder compare(KeyRange keys, Target target, Relation relation) {
-        return Compare.newBuilder().setKey(keys.from()).setRangeEnd(keys.end()).setTarget(target).setRelation(relation);
+        return Compare.newBuilder()
+                .setKey(keys.from())
+                .setRangeEnd(keys.end())
+                .setTarget(target)
+                .setRelation(relation);
     }
 
     // Operations of a transaction.
@@ -123,7 +151,8 @@ final class EtcdRequests {
 
     /** Leaves the key on its lease. Without the condition, a key that is absent would fail the whole transaction. */
     static Operation putIfPresent(String key, byte[] value) {
-        return nested(txn(List.of(exists(key)), List.of(operation(putRequest(key, value).setIgnoreLease(true))), List.of()));
+        return nested(txn(
+                List.of(exists(key)), List.of(operation(putRequest(key, value).setIgnoreLease(true))), List.of()));
     }
 
     private static PutRequest.Builder putRequest(String key, byte[] value) {
@@ -135,7 +164,9 @@ final class EtcdRequests {
     }
 
     static Operation delete(String key) {
-        return Operation.newBuilder().setDelete(DeleteRequest.newBuilder().setKey(bytes(key))).build();
+        return Operation.newBuilder()
+                .setDelete(DeleteRequest.newBuilder().setKey(bytes(key)))
+                .build();
     }
 
     static Operation nested(TxnRequest txn) {

@@ -2,6 +2,8 @@ package io.locker.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.locker.api.BackendUnavailableException;
+import io.locker.etcd.EtcdRequests.KeyRange;
 import io.locker.etcd.proto.GrantRequest;
 import io.locker.etcd.proto.KeyValue;
 import io.locker.etcd.proto.LeaseResponse;
@@ -9,9 +11,6 @@ import io.locker.etcd.proto.Operation;
 import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
-import io.locker.api.BackendUnavailableException;
-import io.locker.api.LockName;
-import io.locker.etcd.EtcdRequests.KeyRange;
 import io.locker.internal.DaemonThreads;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.TimeSource;
@@ -58,8 +57,7 @@ final class EtcdSessions implements StoreSessions {
     List<Operation> wakeUps(String wakeUp, Set<String> sessions) {
         return sessions.stream()
                 .limit(MAX_WAKE_UPS)
-                .map(session ->
-                        EtcdRequests.putIfPresent(key(session), wakeUp.getBytes(UTF_8)))
+                .map(session -> EtcdRequests.putIfPresent(key(session), wakeUp.getBytes(UTF_8)))
                 .toList();
     }
 
@@ -79,7 +77,8 @@ final class EtcdSessions implements StoreSessions {
     /** If the response is lost, the lease has no key and simply expires. */
     private Lease grant(long seconds, long term, long deadline) {
         GrantRequest request = GrantRequest.newBuilder().setSeconds(seconds).build();
-        return new Lease(client.callIdempotent(EtcdMethods.GRANT, request, deadline).getId(), seconds, term);
+        return new Lease(
+                client.callIdempotent(EtcdMethods.GRANT, request, deadline).getId(), seconds, term);
     }
 
     @Override
@@ -103,22 +102,19 @@ final class EtcdSessions implements StoreSessions {
         }
         Lease lease = opened.lease();
         while (true) {
-            LeaseResponse renewed =
-                    client.callIdempotent(EtcdMethods.RENEW, EtcdRequests.lease(lease.id()), deadline);
+            LeaseResponse renewed = client.callIdempotent(EtcdMethods.RENEW, EtcdRequests.lease(lease.id()), deadline);
             RangeResponse found = client.range(KeyRange.only(key(session)), deadline);
             if (found.getKvsCount() == 0) {
                 forget(session);
                 return false;
             }
             KeyValue entry = found.getKvs(0);
-long term = found.getHeader().getRaftTerm();
+            long term = found.getHeader().getRaftTerm();
             boolean counts = renewed.getSeconds() > 0
                     && entry.getLease() == lease.id()
                     && renewed.getHeader().getRaftTerm() == lease.term()
                     && term == lease.term();
-            if (counts
-                    || moveKey(
-                            session, entry.getLease(), grant(lease.seconds(), term, deadline), deadline)) {
+            if (counts || moveKey(session, entry.getLease(), grant(lease.seconds(), term, deadline), deadline)) {
                 opened.watch().restartIfBehind(entry.getModRevision());
                 return true;
             }

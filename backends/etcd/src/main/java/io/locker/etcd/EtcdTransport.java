@@ -99,7 +99,9 @@ final class EtcdTransport implements AutoCloseable {
             }
             long now = time.nanos();
             Current current = connections.get(member);
-            if (current != null && (now - current.usedAt() >= IDLE_TIMEOUT || !current.connection().isUsable())) {
+            if (current != null
+                    && (now - current.usedAt() >= IDLE_TIMEOUT
+                            || !current.connection().isUsable())) {
                 current.connection().retire();
                 current = null;
             }
@@ -115,7 +117,9 @@ final class EtcdTransport implements AutoCloseable {
     /** The other requests on the connection keep their own deadlines. A watch has none, so it starts again. */
     private void discardSilent(URI member, EtcdConnection connection) {
         connection.retire();
-        watches.stream().filter(open -> open.member().equals(member)).forEach(open -> open.call().cancel(false));
+        watches.stream()
+                .filter(open -> open.member().equals(member))
+                .forEach(open -> open.call().cancel(false));
     }
 
     /** Passes each response on, on the I/O thread, until the future is done or cancelled. */

@@ -1,10 +1,10 @@
 package io.locker.etcd;
 
+import io.locker.api.OutcomeUnknownException;
 import io.locker.etcd.proto.Operation;
 import io.locker.etcd.proto.OperationResult;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
-import io.locker.api.OutcomeUnknownException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -102,8 +102,8 @@ final class EtcdTxnBatcher {
             Set<String> keys = new HashSet<>();
             int bytes = 0;
             for (Pending next : queue) {
-                boolean fits =
-                        bytes + next.txn.getSerializedSize() <= MAX_BATCH_BYTES && Collections.disjoint(keys, next.keys);
+                boolean fits = bytes + next.txn.getSerializedSize() <= MAX_BATCH_BYTES
+                        && Collections.disjoint(keys, next.keys);
                 if (batch.isEmpty() || fits) {
                     batch.add(next);
                     keys.addAll(next.keys);
@@ -133,7 +133,8 @@ final class EtcdTxnBatcher {
         TxnResponse response = client.commit(EtcdRequests.txn(operations), deadline);
         List<OperationResult> results = response.getResultsList();
         for (int i = 0; i < Math.min(batch.size(), results.size()); i++) {
-            batch.get(i).commit = new Commit(results.get(i).getTxn(), response.getHeader().getRevision());
+            batch.get(i).commit =
+                    new Commit(results.get(i).getTxn(), response.getHeader().getRevision());
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.locker.etcd;
 
-import io.locker.etcd.proto.WatchResponse;
 import io.locker.api.BackendUnavailableException;
+import io.locker.etcd.proto.WatchResponse;
 import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.TimeSource;
 import java.util.concurrent.CompletableFuture;
@@ -83,8 +83,8 @@ final class EtcdWatch {
         }
         for (WatchResponse.Event event : message.getEventsList()) {
             long revision = event.getKv().getModRevision();
-client.observeEvent(revision);
-EtcdWakeUp.deliver(event.getKv().getValue().toStringUtf8(), revision, listener);
+            client.observeEvent(revision);
+            EtcdWakeUp.deliver(event.getKv().getValue().toStringUtf8(), revision, listener);
         }
     }
 

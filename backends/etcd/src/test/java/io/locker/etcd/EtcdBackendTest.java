@@ -4,11 +4,11 @@ import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.etcd.proto.LeaseRequest;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
+import io.locker.etcd.proto.LeaseRequest;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.BackendUri;
 import io.locker.spi.LockRecord;
@@ -96,7 +96,8 @@ final class EtcdBackendTest {
     void aLeaseIsRoundedUpAndItsRevocationEndsTheSession() {
         store.sessions().open(SESSION, new WakeRecorder());
         store.post(NAME, List.of(), Set.of(SESSION.id()));
-        LeaseRequest lease = EtcdRequests.lease(place.entries("/sessions/").get(0).getLease());
+        LeaseRequest lease =
+                EtcdRequests.lease(place.entries("/sessions/").get(0).getLease());
         assertThat(place.call(EtcdMethods.RENEW, lease).getSeconds()).isEqualTo(301);
 
         place.call(EtcdMethods.REVOKE, lease);
@@ -175,7 +176,9 @@ final class EtcdBackendTest {
             server.restart();
             assertThat(holder.sessions().beat(SESSION.id())).isTrue();
 
-            long revision = own.call(EtcdMethods.REVOKE, EtcdRequests.lease(lease)).getHeader().getRevision();
+            long revision = own.call(EtcdMethods.REVOKE, EtcdRequests.lease(lease))
+                    .getHeader()
+                    .getRevision();
 
             assertThat(holder.sessions().bury(Set.of(SESSION.id()))).isEmpty();
             assertThat(holder.sessions().beat(SESSION.id())).isTrue();

@@ -44,8 +44,11 @@ final class EtcdCostTest {
     }
 
     private static long requests(TestServer server) throws IOException {
-        try (InputStream metrics = URI.create("http://127.0.0.1:" + server.port() + "/metrics").toURL().openStream()) {
-            return new String(metrics.readAllBytes(), UTF_8).lines()
+        try (InputStream metrics = URI.create("http://127.0.0.1:" + server.port() + "/metrics")
+                .toURL()
+                .openStream()) {
+            return new String(metrics.readAllBytes(), UTF_8)
+                    .lines()
                     .filter(line -> line.startsWith("grpc_server_started_total") && line.contains("etcdserverpb.KV"))
                     .mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)))
                     .sum();

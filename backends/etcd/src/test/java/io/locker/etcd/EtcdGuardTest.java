@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.etcd.proto.KeyValue;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.FencingToken;
+import io.locker.etcd.proto.KeyValue;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.testkit.Await;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.compatibility.ReleasedData;
 import java.io.IOException;
-import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -19,18 +19,14 @@ class EtcdReleasedDataTest {
         try (EtcdTestStore etcd = EtcdTestStore.shared()) {
             for (ReleasedData.StoredValue stored : data.values()) {
                 etcd.call(
-                        "kv/put",
-                        "{'key':'%s','value':'%s'}"
-                                .formatted(base64(etcd.path() + stored.key()), base64(stored.value())));
+                        EtcdMethods.TXN,
+                        EtcdRequests.txn(List.of(EtcdRequests.put(
+                                etcd.path() + stored.key(), stored.value().getBytes(UTF_8)))));
             }
 
             try (StoreBackend store = etcd.open()) {
                 data.assertMatches(store, name -> "/locks/" + name.value());
             }
         }
-    }
-
-    private static String base64(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 }

@@ -47,7 +47,8 @@ final class EtcdSecurityTest {
                 admin.administer("Auth/RoleAdd", user);
                 admin.administer("Auth/UserGrantRole", user, user);
             }
-            admin.administer("Auth/RoleGrantPermission", name, EtcdTestStore.fields(READ_WRITE, "/locker/", "/locker0"));
+            admin.administer(
+                    "Auth/RoleGrantPermission", name, EtcdTestStore.fields(READ_WRITE, "/locker/", "/locker0"));
             admin.administer("Auth/AuthEnable");
         }
     }

@@ -4,7 +4,6 @@ import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.etcd.proto.KeyValue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.UnknownFieldSet;
@@ -15,6 +14,7 @@ import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.NotPermittedException;
+import io.locker.etcd.proto.KeyValue;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
@@ -140,7 +140,9 @@ final class EtcdTestStore implements StoreSubject {
     void administer(String method, Object... fields) {
         MethodDescriptor.Marshaller<Empty> any = ProtoUtils.marshaller(Empty.getDefaultInstance());
         call(
-                EtcdMethods.RANGE.toBuilder(any, any).setFullMethodName("etcdserverpb." + method).build(),
+                EtcdMethods.RANGE.toBuilder(any, any)
+                        .setFullMethodName("etcdserverpb." + method)
+                        .build(),
                 Empty.newBuilder().setUnknownFields(fields(fields)).build());
     }
 
@@ -163,7 +165,9 @@ final class EtcdTestStore implements StoreSubject {
 
     /** All keys and values that begin with a text behind the path. */
     List<KeyValue> entries(String prefix) {
-        return call(EtcdMethods.RANGE, EtcdRequests.range(EtcdRequests.KeyRange.toEndOfPrefix(path + prefix, path + prefix)))
+        return call(
+                        EtcdMethods.RANGE,
+                        EtcdRequests.range(EtcdRequests.KeyRange.toEndOfPrefix(path + prefix, path + prefix)))
                 .getKvsList();
     }
 

@@ -31,7 +31,8 @@ final class EtcdTransportTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final VirtualTime time = new VirtualTime();
-    private final FaultProxy proxy = new FaultProxy(TestServers.shared(EtcdLaunchConfig.PLAIN).port());
+    private final FaultProxy proxy =
+            new FaultProxy(TestServers.shared(EtcdLaunchConfig.PLAIN).port());
     private final EtcdTransport transport = new EtcdTransport(null, TIMEOUT, time);
 
     @AfterEach
@@ -60,7 +61,8 @@ final class EtcdTransportTest {
         assertThatThrownBy(() -> Await.get(call))
                 .cause()
                 .hasMessageContaining(sentence)
-                .isInstanceOfSatisfying(EtcdException.class, e -> assertThat(e.kind()).isEqualTo(kind));
+                .isInstanceOfSatisfying(
+                        EtcdException.class, e -> assertThat(e.kind()).isEqualTo(kind));
     }
 
     private void letTimeOut(Future<?> call) {
@@ -89,7 +91,8 @@ final class EtcdTransportTest {
         proxy.freezeWhatIsThere();
 
         assertThatThrownBy(() -> read(proxy.port(), time.nanos()))
-                .isInstanceOfSatisfying(EtcdException.class, e -> assertThat(e.kind()).isEqualTo(Kind.UNKNOWN));
+                .isInstanceOfSatisfying(
+                        EtcdException.class, e -> assertThat(e.kind()).isEqualTo(Kind.UNKNOWN));
 
         assertReads();
     }

@@ -1,7 +1,5 @@
 package io.locker.zookeeper;
 
-import java.util.concurrent.CompletableFuture;
-import org.apache.zookeeper.ZooKeeper;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import java.util.ArrayList;
@@ -13,8 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Reads the znodes of locks, and remembers the latest of each, so that a write needs no read before it. What is
@@ -86,9 +86,11 @@ final class LockZnodeReader {
                 return CompletableFuture.completedFuture(LockZnode.ABSENT);
             }
             return send(client, unknown).thenApply(results -> {
-                List<InboxEntry> inbox = inbox(ids, known, requests(unknown, results).getOrDefault(path, List.of()));
+                List<InboxEntry> inbox =
+                        inbox(ids, known, requests(unknown, results).getOrDefault(path, List.of()));
                 return inbox.size() == ids.size()
-                        ? remember(path, LockZnode.parse(path, ZnodeLayout.text(data.getData()), data.getStat(), inbox, 0))
+                        ? remember(
+                                path, LockZnode.parse(path, ZnodeLayout.text(data.getData()), data.getStat(), inbox, 0))
                         : LockZnode.ABSENT;
             });
         });
@@ -165,7 +167,10 @@ final class LockZnodeReader {
     private List<InboxEntry> readInbox(String path, List<String> ids, List<InboxEntry> posted, long deadline) {
         Map<String, InboxEntry> known = known(path, posted);
         List<Op> unknown = unknown(path, ids, known);
-        return inbox(ids, known, requests(unknown, connection.read(unknown, deadline)).getOrDefault(path, List.of()));
+        return inbox(
+                ids,
+                known,
+                requests(unknown, connection.read(unknown, deadline)).getOrDefault(path, List.of()));
     }
 
     private Map<String, InboxEntry> known(String path, List<InboxEntry> posted) {
@@ -176,7 +181,10 @@ final class LockZnodeReader {
     }
 
     private static List<Op> unknown(String path, List<String> ids, Map<String, InboxEntry> known) {
-        return ids.stream().filter(id -> !known.containsKey(id)).map(id -> Op.getData(path + "/" + id)).toList();
+        return ids.stream()
+                .filter(id -> !known.containsKey(id))
+                .map(id -> Op.getData(path + "/" + id))
+                .toList();
     }
 
     private static List<InboxEntry> inbox(List<String> ids, Map<String, InboxEntry> known, List<InboxEntry> read) {

@@ -24,8 +24,9 @@ import org.jspecify.annotations.Nullable;
  * recursive watch there, and learns the lock from the path of the event. So a wake-up leaves nothing behind, and does
  * not fail if the session is dead.
  *
- * <p>After a swap, the session fetches the record from its server, which has applied that swap. This takes no write, and
- * so no flush. A post also sets the data of the znode in between, which tells the session that there is no new record.
+ * <p>After a swap, the session fetches the record from its server, which has applied that swap. This takes no write,
+ * and so no flush. A post also sets the data of the znode in between, which tells the session that there is no new
+ * record.
  */
 final class ZooKeeperWakeUps {
     /** The part of a transaction that wake-ups may fill. Sessions beyond it find the change when they poll. */
@@ -38,7 +39,12 @@ final class ZooKeeperWakeUps {
     private final Executor background;
     private final Map<String, SessionWatcher> watchers = new ConcurrentHashMap<>();
 
-    ZooKeeperWakeUps(ZooKeeperConnection connection, ZnodeLayout layout, LockZnodeReader reader, ZooKeeperTxnBatcher transactions, Executor background) {
+    ZooKeeperWakeUps(
+            ZooKeeperConnection connection,
+            ZnodeLayout layout,
+            LockZnodeReader reader,
+            ZooKeeperTxnBatcher transactions,
+            Executor background) {
         this.connection = connection;
         this.layout = layout;
         this.reader = reader;
@@ -134,7 +140,8 @@ final class ZooKeeperWakeUps {
                 case NodeDataChanged -> isPost = true;
                 case NodeDeleted -> {
                     if (!event.getPath().equals(path)) {
-                        ZnodeLayout.decode(event.getPath().substring(path.length() + 1)).ifPresent(this::deliver);
+                        ZnodeLayout.decode(event.getPath().substring(path.length() + 1))
+                                .ifPresent(this::deliver);
                     }
                 }
                 default -> {}
@@ -148,7 +155,8 @@ final class ZooKeeperWakeUps {
                 return;
             }
             CompletableFuture<?> unused = reader.fetch(client, layout.lock(name))
-                    .whenCompleteAsync((znode, failure) -> deliver(name, failure == null ? znode : LockZnode.ABSENT), background);
+                    .whenCompleteAsync(
+                            (znode, failure) -> deliver(name, failure == null ? znode : LockZnode.ABSENT), background);
         }
 
         /** Without a document, the client reads the lock itself, and so learns of any failure. */

@@ -38,7 +38,8 @@ final class ZooKeeperCostTest {
     }
 
     private StoreBackend open() {
-        return ZooKeeperBackend.open(ZooKeeperAddress.of(BackendUri.parse(place.address())), Await.SOON, new VirtualTime());
+        return ZooKeeperBackend.open(
+                ZooKeeperAddress.of(BackendUri.parse(place.address())), Await.SOON, new VirtualTime());
     }
 
     /** Every transaction writes the clock once. */
@@ -48,7 +49,8 @@ final class ZooKeeperCostTest {
 
     @Test
     void aCycleOnANewNameTakesTwoWrites() throws Exception {
-        try (Locker locker = Locker.using(open(), LockerOptions.defaults().withLease(LONG).withTime(new VirtualTime()))) {
+        try (Locker locker =
+                Locker.using(open(), LockerOptions.defaults().withLease(LONG).withTime(new VirtualTime()))) {
             locker.lock("opens the session").acquire().release();
             int before = writes();
 
@@ -81,7 +83,9 @@ final class ZooKeeperCostTest {
             assertThat(carried.inbox()).extracting(InboxEntry::request).containsExactly("unknown to the waiter");
             Taken taken = Taken.of(List.of(carried.inbox().get(0).id()));
 
-            assertThat(waiter.compareAndSet(new Swap(NAME, carried.revision(), "next", taken, Set.of())).applied()).isTrue();
+            assertThat(waiter.compareAndSet(new Swap(NAME, carried.revision(), "next", taken, Set.of()))
+                            .applied())
+                    .isTrue();
             assertThat(writes() - before).isEqualTo(2);
         }
     }
@@ -105,11 +109,16 @@ final class ZooKeeperCostTest {
         String session = place.path() + "/wake/old";
         CompletableFuture<String> created = new CompletableFuture<>();
         try (StoreBackend store = open()) {
-            place.client().addWatch(session, event -> {
-                if (event.getType() == EventType.NodeCreated && !event.getPath().equals(session)) {
-                    created.complete(event.getPath());
-                }
-            }, AddWatchMode.PERSISTENT_RECURSIVE);
+            place.client()
+                    .addWatch(
+                            session,
+                            event -> {
+                                if (event.getType() == EventType.NodeCreated
+                                        && !event.getPath().equals(session)) {
+                                    created.complete(event.getPath());
+                                }
+                            },
+                            AddWatchMode.PERSISTENT_RECURSIVE);
 
             store.compareAndSet(new Swap(NAME, 0, "granted", Taken.NOTHING, Set.of("old")));
 

@@ -88,7 +88,8 @@ public enum WireProtocol {
             long length = 0;
             for (String header = line(in); !header.isEmpty(); header = line(in)) {
                 if (header.toLowerCase(Locale.ROOT).startsWith(CONTENT_LENGTH)) {
-                    length = Long.parseLong(header.substring(CONTENT_LENGTH.length()).strip());
+                    length = Long.parseLong(
+                            header.substring(CONTENT_LENGTH.length()).strip());
                 }
             }
             in.skipNBytes(length);

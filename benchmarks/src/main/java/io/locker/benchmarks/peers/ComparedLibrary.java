@@ -83,7 +83,8 @@ enum ComparedLibrary {
     /** The same, and says whether Locker may keep locks. */
     ComparedLocks open(String address, Optional<Duration> lease, boolean keepsLocks) throws Exception {
         return switch (this) {
-            case LOCKER_REDIS, LOCKER_POSTGRESQL, LOCKER_MYSQL, LOCKER_ETCD, LOCKER_ZOOKEEPER, LOCKER_SERVER -> LockerStoreLocks.open(address, lease, keepsLocks);
+            case LOCKER_REDIS, LOCKER_POSTGRESQL, LOCKER_MYSQL, LOCKER_ETCD, LOCKER_ZOOKEEPER, LOCKER_SERVER ->
+                LockerStoreLocks.open(address, lease, keepsLocks);
             case REDISSON_RLOCK -> RedissonLocks.plain(address, lease);
             case REDISSON_FAIR -> RedissonLocks.fair(address, lease);
             case REDISSON_FENCED -> RedissonLocks.fenced(address, lease);

@@ -93,7 +93,8 @@ final class EverydayClients implements AutoCloseable {
         Round round = run(workload, network);
         return round.withCosts(Map.of(
                 Figure.CLIENT_MICROS, ProcessorTime.of(pids).nanosSince(clients) / 1e3,
-                Figure.SERVER_MICROS, ProcessorTime.of(servers.pids(library.store())).nanosSince(server) / 1e3,
+                Figure.SERVER_MICROS,
+                        ProcessorTime.of(servers.pids(library.store())).nanosSince(server) / 1e3,
                 Figure.ALLOCATED_BYTES, (double) allocated(active)));
     }
 
@@ -115,7 +116,8 @@ final class EverydayClients implements AutoCloseable {
     private Round turns(Network network, Duration time, Duration work) throws IOException {
         long begin = System.nanoTime();
         long end = begin + time.toNanos();
-        List<long[]> answers = ask(processes, "turns " + network + " " + end + " " + work.toNanos() + " " + prefix, time);
+        List<long[]> answers =
+                ask(processes, "turns " + network + " " + end + " " + work.toNanos() + " " + prefix, time);
         List<TimedHold> holds = new ArrayList<>();
         for (int process = 0; process < PROCESSES; process++) {
             long[] times = answers.get(process);
@@ -155,7 +157,8 @@ final class EverydayClients implements AutoCloseable {
             return answers;
         } catch (IOException e) {
             throw answered.isDone()
-                    ? new IOException("The clients did not answer in time; --patience allows more. command=" + command, e)
+                    ? new IOException(
+                            "The clients did not answer in time; --patience allows more. command=" + command, e)
                     : e;
         } finally {
             answered.complete(true);

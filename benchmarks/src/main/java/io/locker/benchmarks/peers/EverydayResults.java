@@ -54,8 +54,8 @@ final class EverydayResults {
     /** Returns the libraries of each run, by the conditions of the run. */
     Map<String, List<ComparedLibrary>> runs() {
         Map<String, List<ComparedLibrary>> runs = new LinkedHashMap<>();
-        entries.forEach((cell, entry) ->
-                runs.computeIfAbsent(entry.conditions, first -> new ArrayList<>()).add(cell.library));
+        entries.forEach((cell, entry) -> runs.computeIfAbsent(entry.conditions, first -> new ArrayList<>())
+                .add(cell.library));
         runs.replaceAll((conditions, all) -> all.stream().distinct().toList());
         return runs;
     }

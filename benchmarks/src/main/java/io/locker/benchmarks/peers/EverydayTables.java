@@ -51,22 +51,25 @@ final class EverydayTables {
     }
 
     private String newNames() {
-        return tableOfLibraries(head("Cycles per second", "1 thread", "16 threads"), library -> Stream.of(
-                        Network.values())
-                .flatMap(network -> NEW_NAMES.stream().map(workload -> new MedianAndRange(
-                                results.get(library, workload, network, Figure.LEAST_RATE),
-                                results.get(library, workload, network, Figure.RATE),
-                                results.get(library, workload, network, Figure.GREATEST_RATE))
-                        .rate())));
+        return tableOfLibraries(
+                head("Cycles per second", "1 thread", "16 threads"),
+                library -> Stream.of(Network.values())
+                        .flatMap(network -> NEW_NAMES.stream()
+                                .map(workload -> new MedianAndRange(
+                                                results.get(library, workload, network, Figure.LEAST_RATE),
+                                                results.get(library, workload, network, Figure.RATE),
+                                                results.get(library, workload, network, Figure.GREATEST_RATE))
+                                        .rate())));
     }
 
     private String turns() {
-        return tableOfLibraries(head("Lock", "gap, ms", "fairness", "turns per second"), library -> Stream.of(
-                        Network.values())
-                .flatMap(network -> Stream.of(
-                        format("%.2f", results.get(library, Workload.TURNS, network, Figure.GAP_MILLIS)),
-                        format("%.2f", results.get(library, Workload.TURNS, network, Figure.FAIRNESS)),
-                        format("%,.0f", results.get(library, Workload.TURNS, network, Figure.RATE)))));
+        return tableOfLibraries(
+                head("Lock", "gap, ms", "fairness", "turns per second"),
+                library -> Stream.of(Network.values())
+                        .flatMap(network -> Stream.of(
+                                format("%.2f", results.get(library, Workload.TURNS, network, Figure.GAP_MILLIS)),
+                                format("%.2f", results.get(library, Workload.TURNS, network, Figure.FAIRNESS)),
+                                format("%,.0f", results.get(library, Workload.TURNS, network, Figure.RATE)))));
     }
 
     private String costs(List<Workload> workloads) {

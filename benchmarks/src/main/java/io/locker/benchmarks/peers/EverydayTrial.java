@@ -65,7 +65,8 @@ final class EverydayTrial implements Trial {
             if (page.isPresent()) {
                 page.get().write(results);
             }
-            report.note("Finished after " + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s: "
+            report.note("Finished after "
+                    + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s: "
                     + group.stream().map(ComparedLibrary::title).collect(Collectors.joining(",")));
         }
         new EverydayTables(results).all().values().forEach(table -> report.print("\n" + table));
@@ -126,9 +127,11 @@ final class EverydayTrial implements Trial {
                     new ArrayList<>(new TreeMap<>(running).entrySet());
             Collections.rotate(order, -number);
             for (Map.Entry<ComparedLibrary, EverydayClients> each : order) {
-                attempt(each.getKey(), () -> rounds.computeIfAbsent(
-                                new Cell(each.getKey(), workload, network), first -> new ArrayList<>())
-                        .add(each.getValue().measure(workload, network)));
+                attempt(
+                        each.getKey(),
+                        () -> rounds.computeIfAbsent(
+                                        new Cell(each.getKey(), workload, network), first -> new ArrayList<>())
+                                .add(each.getValue().measure(workload, network)));
             }
         }
 

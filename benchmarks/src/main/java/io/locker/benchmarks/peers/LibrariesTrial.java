@@ -23,8 +23,8 @@ import java.util.logging.LogManager;
 /**
  * Locker beside the locks of other libraries, on the same servers and in the same run.
  *
- * <p>The part {@code everyday} is an {@link EverydayTrial}. In the part {@code contests}, each turn of each contestant is
- * made by new processes. Who begins changes from round to round.
+ * <p>The part {@code everyday} is an {@link EverydayTrial}. In the part {@code contests}, each turn of each contestant
+ * is made by new processes. Who begins changes from round to round.
  */
 public final class LibrariesTrial implements Trial {
     private static final String EVERYDAY = "everyday";
@@ -51,7 +51,8 @@ public final class LibrariesTrial implements Trial {
         this.settings = settings;
         // These settings mean nothing to the everyday part, so a command line that has one asks for the others.
         boolean others = settings.hasAny("shapes", "new-names", "kills", "names");
-        parts = List.of(settings.text("parts", others ? "contests,kills,names" : EVERYDAY).split(",", -1));
+        parts = List.of(settings.text("parts", others ? "contests,kills,names" : EVERYDAY)
+                .split(",", -1));
         String wanted = settings.text(
                 "peers",
                 parts.equals(List.of(EVERYDAY)) ? "redis,postgresql,mysql,etcd,zookeeper,locker" : "redis,postgresql");
@@ -73,7 +74,8 @@ public final class LibrariesTrial implements Trial {
         if (!PARTS.containsAll(parts)) {
             throw new IllegalArgumentException("There is no such part. parts=" + parts + " known=" + PARTS);
         }
-        if (!List.of(EVERYDAY).containsAll(parts) && peers.stream().anyMatch(peer -> peer.store().isService())) {
+        if (!List.of(EVERYDAY).containsAll(parts)
+                && peers.stream().anyMatch(peer -> peer.store().isService())) {
             throw new IllegalArgumentException(
                     "Only the part everyday runs on etcd, ZooKeeper and Locker's server. The benchmark server has more."
                             + " parts=" + parts + " peers=" + wanted);

@@ -27,8 +27,8 @@ record Round(long cycles, double rate, List<Long> gaps, List<Long> holdsOfProces
     }
 
     /**
-     * Evaluates turns. The holds after {@code end} only empty the queue, and do not count for the gaps, the rate or
-     * the fairness.
+     * Evaluates turns. The holds after {@code end} only empty the queue, and do not count for the gaps, the rate or the
+     * fairness.
      *
      * @throws IllegalStateException if two holds overlap
      */
@@ -73,7 +73,8 @@ record Round(long cycles, double rate, List<Long> gaps, List<Long> holdsOfProces
         Samples gaps =
                 Samples.of(rounds.stream().flatMap(round -> round.gaps.stream()).mapToLong(Long::longValue));
         if (gaps.count() > 0) {
-            LongSummaryStatistics holds = IntStream.range(0, rounds.get(0).holdsOfProcesses.size())
+            LongSummaryStatistics holds = IntStream.range(
+                            0, rounds.get(0).holdsOfProcesses.size())
                     .mapToLong(process -> rounds.stream()
                             .mapToLong(round -> round.holdsOfProcesses.get(process))
                             .sum())

@@ -63,13 +63,16 @@ final class Servers implements AutoCloseable {
     private String start(Store store) {
         TestServer server = switch (store) {
             case REDIS ->
-                TestServers.own(everyWrite
-                        ? RedisLaunchConfig.PLAIN.with("--appendonly", "yes", "--appendfsync", "always")
-                        : RedisLaunchConfig.PLAIN);
+                TestServers.own(
+                        everyWrite
+                                ? RedisLaunchConfig.PLAIN.with("--appendonly", "yes", "--appendfsync", "always")
+                                : RedisLaunchConfig.PLAIN);
             case POSTGRESQL -> TestServers.own(PostgresLaunchConfig.PLAIN.with("fsync=on"));
-            case MYSQL -> TestServers.own(new MariaDbLaunchConfig("--innodb-flush-log-at-trx-commit=1", "--max-connections=500"));
+            case MYSQL ->
+                TestServers.own(new MariaDbLaunchConfig("--innodb-flush-log-at-trx-commit=1", "--max-connections=500"));
             case ETCD -> ComparedService.ETCD.start(1, List.of()).leader().server();
-            case ZOOKEEPER -> ComparedService.ZOOKEEPER.start(1, NO_CLEAN_UP).leader().server();
+            case ZOOKEEPER ->
+                ComparedService.ZOOKEEPER.start(1, NO_CLEAN_UP).leader().server();
             case LOCKER -> ComparedService.LOCKER.start(1, List.of()).leader().server();
         };
         started.put(store, server);

@@ -67,7 +67,12 @@ final class SpeedupPlot {
             if (row % 2 == 0) {
                 rectangle("stripe", 0, TOP + row * ROW, width, ROW);
             }
-            text("", "start", 12, TOP + row * ROW + 23, comparisons.get(row).label().replace("`", ""));
+            text(
+                    "",
+                    "start",
+                    12,
+                    TOP + row * ROW + 23,
+                    comparisons.get(row).label().replace("`", ""));
         }
         List<Workload> workloads = List.of(Workload.values());
         for (int panel = 0; panel < workloads.size(); panel++) {

@@ -1,11 +1,11 @@
 package io.locker.cli.commands;
 
-import io.locker.ui.jobs.JobHistory;
-import io.locker.ui.jobs.JobRun;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.HolderText;
 import io.locker.cli.support.Json;
 import io.locker.cli.support.SafeText;
+import io.locker.ui.jobs.JobHistory;
+import io.locker.ui.jobs.JobRun;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 

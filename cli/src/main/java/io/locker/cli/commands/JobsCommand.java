@@ -2,12 +2,12 @@ package io.locker.cli.commands;
 
 import io.locker.Locker;
 import io.locker.api.LockName;
-import io.locker.ui.jobs.JobHistory;
 import io.locker.cli.jobs.JobHistoryStore;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Terminal;
+import io.locker.ui.jobs.JobHistory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -68,7 +68,10 @@ final class MonitorSources {
                     node.isHealthy(),
                     status.view()
                             .map(view -> new ClusterMonitor.Numbers(
-                                    view.lead().term(), lag, view.table().sessions(), view.table().locks()))
+                                    view.lead().term(),
+                                    lag,
+                                    view.table().sessions(),
+                                    view.table().locks()))
                             .orElse(null),
                     detail.isEmpty() ? null : detail);
         }

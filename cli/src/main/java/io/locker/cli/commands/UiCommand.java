@@ -48,7 +48,8 @@ final class UiCommand implements Callable<Integer> {
     private void serve(Monitor monitor, InetSocketAddress address) throws InterruptedException {
         try (UiServer server = UiServer.start(monitor, MonitorSources.cluster(where), address, allowBreak)) {
             if (!address.getAddress().isLoopbackAddress()) {
-                Terminal.say("The page and its token cross the network unencrypted; prefer an SSH tunnel. listen=" + listen);
+                Terminal.say(
+                        "The page and its token cross the network unencrypted; prefer an SSH tunnel. listen=" + listen);
             }
             Terminal.say("Serving the page until interrupted. place=" + where.shown() + " readOnly=" + !allowBreak);
             Terminal.out().println(server.loginUrl());
@@ -58,14 +59,16 @@ final class UiCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.UNAVAILABLE,
-                    "Cannot listen; choose another address with --listen. listen=" + listen + " detail=" + e.getMessage());
+                    "Cannot listen; choose another address with --listen. listen=" + listen + " detail="
+                            + e.getMessage());
         }
     }
 
     private InetSocketAddress address() {
         Matcher parts = LISTEN.matcher(listen);
         if (!parts.matches() || Integer.parseInt(parts.group(2)) > 65_535) {
-            throw CommandException.usage("--listen must be PORT or HOST:PORT, with a port up to 65535. listen=" + listen);
+            throw CommandException.usage(
+                    "--listen must be PORT or HOST:PORT, with a port up to 65535. listen=" + listen);
         }
         String host = parts.group(1) == null ? "127.0.0.1" : parts.group(1);
         InetSocketAddress address = new InetSocketAddress(host, Integer.parseInt(parts.group(2)));

@@ -5,11 +5,11 @@ import io.locker.api.FencingToken;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.cli.jobs.JobHistoryStore;
-import io.locker.ui.jobs.JobRun;
 import io.locker.cli.run.RunOptions.History;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.Terminal;
 import io.locker.spi.Capability;
+import io.locker.ui.jobs.JobRun;
 import java.time.Duration;
 import java.time.Instant;
 

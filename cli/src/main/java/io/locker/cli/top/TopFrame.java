@@ -106,7 +106,10 @@ public final class TopFrame {
             lines.add("");
             lines.add(cycle.isLikelyDeadlock() ? "CYCLE, likely a deadlock" : "CYCLE, possibly a deadlock");
             cycle.edges().forEach(edge -> lines.add("  " + edge(edge)));
-            lines.addAll(List.of(("  " + cycle.explanation()).replaceAll("(.{1,78})(?: |$)", "$1\n  ").stripTrailing().split("\n", -1)));
+            lines.addAll(List.of(("  " + cycle.explanation())
+                    .replaceAll("(.{1,78})(?: |$)", "$1\n  ")
+                    .stripTrailing()
+                    .split("\n", -1)));
         }
         if (cycles.size() > MAX_CYCLES) {
             lines.add("... and " + count(cycles.size() - MAX_CYCLES, "more cycle"));
@@ -124,7 +127,8 @@ public final class TopFrame {
     }
 
     private void addFailedJobs(List<String> lines) {
-        List<JobStatus> failed = all.jobs().stream().filter(JobStatus::hasFailed).toList();
+        List<JobStatus> failed =
+                all.jobs().stream().filter(JobStatus::hasFailed).toList();
         if (!failed.isEmpty()) {
             lines.add("");
         }
@@ -139,7 +143,8 @@ public final class TopFrame {
     }
 
     private void addLocks(List<String> lines, int max) {
-        List<ObservedLock> matches = all.locks().stream().filter(search::matches).toList();
+        List<ObservedLock> matches =
+                all.locks().stream().filter(search::matches).toList();
         lines.add("");
         if (matches.isEmpty()) {
             lines.add("No locks were found"
@@ -166,8 +171,12 @@ public final class TopFrame {
 
     private String notes(ObservedLock lock) {
         return (all.graph().isInCycle(lock.name()) ? "[cycle] " : "")
-                + (lock.deadHolders() == 0 ? "" : lock.holders().size() == 1 ? "[dead] " : "[" + lock.deadHolders() + " dead] ")
-                + (lock.kind() == ObservedLock.Kind.LOCK ? "" : "[" + lock.kind().name().toLowerCase(Locale.ROOT) + "] ");
+                + (lock.deadHolders() == 0
+                        ? ""
+                        : lock.holders().size() == 1 ? "[dead] " : "[" + lock.deadHolders() + " dead] ")
+                + (lock.kind() == ObservedLock.Kind.LOCK
+                        ? ""
+                        : "[" + lock.kind().name().toLowerCase(Locale.ROOT) + "] ");
     }
 
     private static String holders(ObservedLock lock) {
@@ -179,7 +188,9 @@ public final class TopFrame {
         return HolderText.who(first.who().client().name(), first.who().purpose())
                 + (first.released() ? ", released" : liveness)
                 + (first.kept() ? ", kept" : "")
-                + (lock.holders().size() == 1 ? "" : " and " + count(lock.holders().size() - 1, "other"));
+                + (lock.holders().size() == 1
+                        ? ""
+                        : " and " + count(lock.holders().size() - 1, "other"));
     }
 
     private String time(Since since) {
@@ -189,7 +200,12 @@ public final class TopFrame {
 
     private static List<String> table(List<List<String>> rows) {
         int[] widths = IntStream.range(0, rows.get(0).size())
-                .map(column -> Math.min(MAX_COLUMN, rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0)))
+                .map(column -> Math.min(
+                        MAX_COLUMN,
+                        rows.stream()
+                                .mapToInt(row -> row.get(column).length())
+                                .max()
+                                .orElse(0)))
                 .toArray();
         List<String> lines = new ArrayList<>();
         for (List<String> row : rows) {

@@ -201,7 +201,7 @@ class ReplicatedLockTableTest {
                     "' restored'|''|The snapshot is damaged: its contents do not match its digest.",
                     "restored|restored twice|The snapshot is damaged: its first line is invalid.",
                     "snapshot 1|snapshot 2|The snapshot was written by another version of Locker,"
-                + " or by another program.",
+                            + " or by another program.",
                     "web-1 (pid|web-9 (pid|The snapshot is damaged: its contents do not match its digest.",
                 })
         void saysWhatIsWrong(String word, String other, String sentence) {

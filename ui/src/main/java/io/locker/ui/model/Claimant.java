@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param share the mode or the number of permits
  * @param liveness what the backend knows about the session
  */
-public record Claimant(Client client, String purpose, @Nullable String inside, Share share, Liveness liveness) {
+public record Claimant(
+        Client client, String purpose, @Nullable String inside, Share share, Liveness liveness) {
 
     /**
      * One session of a client.
@@ -32,5 +33,4 @@ public record Claimant(Client client, String purpose, @Nullable String inside, S
     public String session() {
         return client.session();
     }
-
 }

@@ -22,7 +22,12 @@ public final class ClusterMonitor {
     private boolean reading;
 
     /** A node. Its health and its numbers are null if they are unknown; the detail explains a fault. */
-    public record Node(String name, String role, @Nullable Boolean healthy, @Nullable Numbers numbers, @Nullable String detail) {}
+    public record Node(
+            String name,
+            String role,
+            @Nullable Boolean healthy,
+            @Nullable Numbers numbers,
+            @Nullable String detail) {}
 
     /** What a node reports. The lag is the number of entries that it is behind the leader, or null if unknown. */
     public record Numbers(long term, @Nullable Long lag, int sessions, int locks) {}

@@ -9,8 +9,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** Finds cycles that share no edge, by a depth-first search that follows each edge once. */
 final class CycleFinder {
@@ -24,7 +24,9 @@ final class CycleFinder {
     static List<Cycle> find(List<Edge> edges) {
         CycleFinder finder = new CycleFinder();
         for (Edge edge : edges) {
-            finder.unfollowed.computeIfAbsent(edge.from().session(), session -> new ArrayDeque<>()).add(edge);
+            finder.unfollowed
+                    .computeIfAbsent(edge.from().session(), session -> new ArrayDeque<>())
+                    .add(edge);
         }
         finder.unfollowed.keySet().forEach(finder::searchFrom);
         return List.copyOf(finder.cycles);
@@ -43,7 +45,9 @@ final class CycleFinder {
                 if (depth != null) {
                     List<Edge> loop = path.subList(depth, path.size());
                     add(new ArrayList<>(loop));
-                    loop.stream().skip(1).forEach(edge -> depths.remove(edge.from().session()));
+                    loop.stream()
+                            .skip(1)
+                            .forEach(edge -> depths.remove(edge.from().session()));
                     loop.clear();
                 }
             } else if (path.isEmpty()) {

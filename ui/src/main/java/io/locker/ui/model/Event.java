@@ -13,13 +13,20 @@ import org.jspecify.annotations.Nullable;
  * @param subject the lock and the client, or null if the entry concerns the monitor
  * @param detail a reason, an exit code or an error, or null
  */
-public record Event(When when, Kind kind, @Nullable Subject subject, @Nullable String detail) {
+public record Event(
+        When when,
+        Kind kind,
+        @Nullable Subject subject,
+        @Nullable String detail) {
 
     /** The number of an entry, its time on the monitor's clock, and the time of day for display. */
     public record When(long id, long nanos, Instant timeOfDay) {}
 
     /** The lock, and the client and the grant as far as they are known. */
-    public record Subject(LockName lock, @Nullable String client, @Nullable FencingToken token) {}
+    public record Subject(
+            LockName lock,
+            @Nullable String client,
+            @Nullable FencingToken token) {}
 
     /** What was observed. */
     public enum Kind {

@@ -92,7 +92,9 @@ final class LockTracker {
     private List<Waiter> waiters(LockStatus status, List<Waiter> before, boolean sameGrants, Since firstSeen) {
         Map<List<Object>, Deque<Integer>> positions = new HashMap<>();
         for (int i = 0; i < before.size(); i++) {
-            positions.computeIfAbsent(identity(before.get(i).who()), key -> new ArrayDeque<>()).add(i);
+            positions
+                    .computeIfAbsent(identity(before.get(i).who()), key -> new ArrayDeque<>())
+                    .add(i);
         }
         List<Waiter> waiters = new ArrayList<>();
         for (LockInfo.Waiter waiter : status.info().waiters()) {
@@ -105,7 +107,10 @@ final class LockTracker {
             }
             waiters.add(
                     earlier == null
-                            ? new Waiter(who, new Since(now, firstSeen.atLeast() || (!sameGrants && !before.isEmpty())), false)
+                            ? new Waiter(
+                                    who,
+                                    new Since(now, firstSeen.atLeast() || (!sameGrants && !before.isEmpty())),
+                                    false)
                             : new Waiter(who, before.get(earlier).since(), sameGrants));
         }
         return List.copyOf(waiters);

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param value the attached value, or null
  * @param readAt when it was read, on the monitor's clock
  */
-public record ObservedLock(LockName name, Claims claims, int limit, @Nullable Value value, long readAt) {
+public record ObservedLock(
+        LockName name, Claims claims, int limit, @Nullable Value value, long readAt) {
 
     /** What a lock is used for, judged by its name and its claims. */
     public enum Kind {
@@ -64,7 +65,8 @@ public record ObservedLock(LockName name, Claims claims, int limit, @Nullable Va
 
     /** Returns the holders, then the waiters. */
     public Stream<Claimant> claimants() {
-        return Stream.concat(holders().stream().map(Holder::who), waiters().stream().map(Waiter::who));
+        return Stream.concat(
+                holders().stream().map(Holder::who), waiters().stream().map(Waiter::who));
     }
 
     /** Returns the waiters that are held up. Dead ones are not, and candidates and shard members wait by design. */

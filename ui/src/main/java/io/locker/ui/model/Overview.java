@@ -55,7 +55,8 @@ public final class Overview {
         locks = Stream.of(contended, abandoned, quiet).flatMap(List::stream).toList();
         elections = locks.stream().filter(lock -> lock.kind() == Kind.ELECTION).toList();
         jobs = histories.stream()
-                .map(history -> JobStatus.of(history, name -> isVisible(name) ? find(snapshot, name) : Optional.empty()))
+                .map(history ->
+                        JobStatus.of(history, name -> isVisible(name) ? find(snapshot, name) : Optional.empty()))
                 .sorted(Comparator.comparing(job -> !job.hasFailed()))
                 .toList();
         clients = ClientSummary.of(locks);
@@ -68,7 +69,8 @@ public final class Overview {
     private static Optional<ObservedLock> find(Snapshot snapshot, LockName name) {
         ObservedLock key = new ObservedLock(name, new ObservedLock.Claims(Kind.LOCK, List.of(), List.of()), 0, null, 0);
         int index = Collections.binarySearch(snapshot.locks(), key, Comparator.comparing(ObservedLock::name));
-        return Optional.ofNullable(index >= 0 ? snapshot.locks().get(index) : snapshot.watched().get(name));
+        return Optional.ofNullable(
+                index >= 0 ? snapshot.locks().get(index) : snapshot.watched().get(name));
     }
 
     Snapshot snapshot() {

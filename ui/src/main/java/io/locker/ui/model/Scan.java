@@ -12,4 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param pass the duration of the last complete pass, or null
  * @param omitted the number of uncontended locks that were read but not kept, to bound the memory
  */
-public record Scan(boolean complete, int read, @Nullable String readUpTo, @Nullable Duration pass, int omitted) {}
+public record Scan(
+        boolean complete,
+        int read,
+        @Nullable String readUpTo,
+        @Nullable Duration pass,
+        int omitted) {}

@@ -38,10 +38,14 @@ public record ShardAssignment(String name, List<Member> members) {
                 }
             }
         }
-        Comparator<String> numbersInOrder = Comparator.comparingInt(String::length).thenComparing(shard -> shard);
-        groups.values().forEach(members -> members.values().forEach(member -> member.shards().sort(numbersInOrder)));
+        Comparator<String> numbersInOrder =
+                Comparator.comparingInt(String::length).thenComparing(shard -> shard);
+        groups.values()
+                .forEach(members ->
+                        members.values().forEach(member -> member.shards().sort(numbersInOrder)));
         return groups.entrySet().stream()
-                .map(group -> new ShardAssignment(group.getKey(), List.copyOf(group.getValue().values())))
+                .map(group -> new ShardAssignment(
+                        group.getKey(), List.copyOf(group.getValue().values())))
                 .toList();
     }
 

@@ -55,8 +55,10 @@ final class Timeline {
     }
 
     private void addRuns(ObservedLock before, JobHistory history) {
-        List<FencingToken> known =
-                before.job().stream().flatMap(job -> job.runs().stream()).map(JobRun::token).toList();
+        List<FencingToken> known = before.job().stream()
+                .flatMap(job -> job.runs().stream())
+                .map(JobRun::token)
+                .toList();
         for (int i = history.runs().size() - 1; i >= 0; i--) {
             JobRun run = history.runs().get(i);
             if (!known.contains(run.token())) {
@@ -68,7 +70,9 @@ final class Timeline {
     private void addHolds(ObservedLock before, ObservedLock after) {
         Map<Subject, Holder> earlier = bySubject(before);
         Map<Subject, Holder> current = bySubject(after);
-        earlier.keySet().stream().filter(hold -> !current.containsKey(hold)).forEach(hold -> add(Kind.ENDED, hold, null));
+        earlier.keySet().stream()
+                .filter(hold -> !current.containsKey(hold))
+                .forEach(hold -> add(Kind.ENDED, hold, null));
         current.forEach((hold, holder) -> {
             Holder known = earlier.get(hold);
             if (known == null) {
@@ -89,7 +93,8 @@ final class Timeline {
     }
 
     private void addWaits(ObservedLock before, ObservedLock after) {
-        Set<Claimant.Client> present = new HashSet<>(after.claimants().map(Claimant::client).toList());
+        Set<Claimant.Client> present =
+                new HashSet<>(after.claimants().map(Claimant::client).toList());
         Set<Claimant.Client> waited = new HashSet<>(waiting(before).toList());
         waiting(before)
                 .filter(client -> !present.contains(client))

@@ -68,7 +68,8 @@ public final class View {
 
     /** Returns how long a hold or a wait has lasted. During an outage nobody knows, so it counts to the last read. */
     public Duration elapsed(Since since) {
-        return since.until(error == null ? lookedAt : overview.snapshot().readAt().orElse(lookedAt));
+        return since.until(
+                error == null ? lookedAt : overview.snapshot().readAt().orElse(lookedAt));
     }
 
     /** Returns the entries of the timeline that the viewer may see, newest first. */

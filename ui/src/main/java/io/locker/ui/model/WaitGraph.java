@@ -43,14 +43,16 @@ public final class WaitGraph {
     }
 
     /** One session waits for another. The wait is null for {@link Reason#ENCLOSES}. */
-    public record Edge(Reason reason, Client from, Client to, @Nullable Wait waiting) {}
+    public record Edge(
+            Reason reason, Client from, Client to, @Nullable Wait waiting) {}
 
     /** A wait for a lock, which may be a semaphore, by a claim that may be a nested {@code locker run}. */
     public record Wait(LockName lock, Since since, boolean semaphore, boolean nested) {}
 
     WaitGraph(List<ObservedLock> contended, List<ClientSummary> clients) {
         Set<String> waiting = new HashSet<>();
-        contended.forEach(lock -> lock.blocked().forEach(waiter -> waiting.add(waiter.who().session())));
+        contended.forEach(lock ->
+                lock.blocked().forEach(waiter -> waiting.add(waiter.who().session())));
         List<Edge> enclosures = enclosures(clients, waiting);
         contended.forEach(lock -> addWaits(lock, waiting));
         edges.addAll(enclosures);
@@ -76,7 +78,8 @@ public final class WaitGraph {
         Set<String> linked = new HashSet<>();
         for (ClientSummary client : clients) {
             ClientSummary inner = client;
-            while (waiting.contains(inner.client().session()) && linked.add(inner.client().session())) {
+            while (waiting.contains(inner.client().session())
+                    && linked.add(inner.client().session())) {
                 ClientSummary outer = inner.inside().map(bySession::get).orElse(null);
                 if (outer != null && outer.liveness() != Liveness.DEAD && !outer.equals(inner)) {
                     enclosures.add(new Edge(Reason.ENCLOSES, outer.client(), inner.client(), null));
@@ -95,13 +98,18 @@ public final class WaitGraph {
         for (Waiter waiter : lock.blocked()) {
             Claimant who = waiter.who();
             Wait wait = new Wait(lock.name(), waiter.since(), lock.limit() > 0, who.inside() != null);
-            List<Holder> blockers = conflicting.computeIfAbsent(who.share().mode(), mode -> blockers(lock, mode, waiting));
+            List<Holder> blockers =
+                    conflicting.computeIfAbsent(who.share().mode(), mode -> blockers(lock, mode, waiting));
             for (Holder holder : blockers) {
                 if (pairs.add(List.of(who.client(), holder.who().client()))) {
-                    add(new Edge(Reason.HOLDS, who.client(), holder.who().client(), wait), waiter.stalled() && !holder.released());
+                    add(
+                            new Edge(Reason.HOLDS, who.client(), holder.who().client(), wait),
+                            waiter.stalled() && !holder.released());
                 }
             }
-            if (blockers.isEmpty() && ahead != null && pairs.add(List.of(who.client(), ahead.who().client()))) {
+            if (blockers.isEmpty()
+                    && ahead != null
+                    && pairs.add(List.of(who.client(), ahead.who().client()))) {
                 add(new Edge(Reason.QUEUED, who.client(), ahead.who().client(), wait), waiter.stalled());
             }
             ahead = who.share().mode() == LockMode.SHARED ? ahead : waiter;
@@ -110,8 +118,10 @@ public final class WaitGraph {
 
     private static List<Holder> blockers(ObservedLock lock, LockMode mode, Set<String> waiting) {
         return lock.holders().stream()
-                .filter(holder -> lock.limit() > 0 || holder.who().share().mode().conflictsWith(mode))
-                .sorted(Comparator.comparing(holder -> !waiting.contains(holder.who().session())))
+                .filter(holder ->
+                        lock.limit() > 0 || holder.who().share().mode().conflictsWith(mode))
+                .sorted(Comparator.comparing(
+                        holder -> !waiting.contains(holder.who().session())))
                 .limit(MAX_HOLDERS_PER_WAITER)
                 .toList();
     }

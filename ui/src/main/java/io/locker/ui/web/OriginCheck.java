@@ -16,7 +16,9 @@ final class OriginCheck {
      */
     static boolean isOwnHost(String header, String listenHost) {
         String host = header.toLowerCase(Locale.ROOT).replaceFirst(":[0-9]{1,5}$", "");
-        return host.equals("localhost") || host.equalsIgnoreCase(listenHost) || LITERAL.matcher(host).matches();
+        return host.equals("localhost")
+                || host.equalsIgnoreCase(listenHost)
+                || LITERAL.matcher(host).matches();
     }
 
     /** Returns whether the headers {@code Origin} and {@code Sec-Fetch-Site}, as far as present, name the page. */

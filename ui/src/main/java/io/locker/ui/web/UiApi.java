@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The JSON routes of the page. The transport checks the origin and the login. Only a break blocks. Thread-safe. */
 public final class UiApi {
-    private static final Set<String> READS =
-            Set.of("status", "locks", "lock", "blocking", "clients", "elections", "shards", "jobs", "timeline", "nodes");
+    private static final Set<String> READS = Set.of(
+            "status", "locks", "lock", "blocking", "clients", "elections", "shards", "jobs", "timeline", "nodes");
     private static final int DEFAULT_ITEMS = 50;
     private static final int MAX_ITEMS = 500;
     private static final int CLAIMS_IN_LIST = 3;
@@ -73,17 +73,28 @@ public final class UiApi {
         Listing out = new Listing(new JsonObject().put("status", json.status(viewer, cluster != null)), query);
         return switch (route) {
             case "locks" ->
-                out.page(all.locks(), only(query.text("only")).and(search::matches), lock -> json.lock(lock, CLAIMS_IN_LIST));
+                out.page(
+                        all.locks(),
+                        only(query.text("only")).and(search::matches),
+                        lock -> json.lock(lock, CLAIMS_IN_LIST));
             case "lock" -> oneLock(out.response(), view, query.lockName(), viewer);
             case "blocking" ->
                 out.response()
                         .put("total", all.graph().edges().size())
-                        .put("edges", all.graph().edges().stream().limit(MAX_ITEMS).map(json::edge).toList())
-                        .put("cycles", all.graph().cycles().stream().map(json::cycle).toList());
+                        .put(
+                                "edges",
+                                all.graph().edges().stream()
+                                        .limit(MAX_ITEMS)
+                                        .map(json::edge)
+                                        .toList())
+                        .put(
+                                "cycles",
+                                all.graph().cycles().stream().map(json::cycle).toList());
             case "clients" -> out.page(all.clients(), client -> search.matches(client.client()), json::client);
             case "elections" -> out.page(all.elections(), search::matches, json::election);
             case "shards" -> out.page(all.shardGroups(), group -> search.matches(group.name()), ViewJson::shardGroup);
-            case "jobs" -> out.page(all.jobs(), job -> search.matches(job.history().job().value()), json::job);
+            case "jobs" ->
+                out.page(all.jobs(), job -> search.matches(job.history().job().value()), json::job);
             case "timeline" -> out.page(view.events(), search::matches, json::event);
             case "nodes" -> nodes(out.response(), view, viewer);
             default -> out.response();
@@ -98,7 +109,13 @@ public final class UiApi {
             List<T> matches = items.stream().filter(filter).toList();
             return response.put("total", matches.size())
                     .put("offset", offset)
-                    .put("items", matches.stream().skip(offset).limit(limit).map(format).toList());
+                    .put(
+                            "items",
+                            matches.stream()
+                                    .skip(offset)
+                                    .limit(limit)
+                                    .map(format)
+                                    .toList());
         }
     }
 
@@ -125,7 +142,8 @@ public final class UiApi {
                 .filter(one -> one.history().job().equals(name))
                 .map(json::job);
         Stream<JsonObject> events = view.events().stream()
-                .filter(event -> event.subject() != null && event.subject().lock().equals(name))
+                .filter(event ->
+                        event.subject() != null && event.subject().lock().equals(name))
                 .map(json::event);
         return response.put("known", lock.isPresent())
                 .put("lock", lock.map(known -> json.lock(known, MAX_ITEMS)))
@@ -137,13 +155,21 @@ public final class UiApi {
     private JsonObject nodes(JsonObject response, View view, Viewer viewer) {
         if (cluster == null || !viewer.maySeeNodes()) {
             String why = cluster == null ? "Only the lock server has nodes." : "Only administrators may see the nodes.";
-            return response.put("known", true).put("ageMillis", null).put("error", why).put("items", List.of());
+            return response.put("known", true)
+                    .put("ageMillis", null)
+                    .put("error", why)
+                    .put("items", List.of());
         }
         Optional<ClusterMonitor.Nodes> nodes = cluster.look();
         return response.put("known", nodes.isPresent())
                 .put("ageMillis", nodes.map(read -> view.ago(read.readAt())))
                 .put("error", nodes.map(ClusterMonitor.Nodes::error))
-                .put("items", nodes.stream().flatMap(read -> read.items().stream()).map(ViewJson::node).toList());
+                .put(
+                        "items",
+                        nodes.stream()
+                                .flatMap(read -> read.items().stream())
+                                .map(ViewJson::node)
+                                .toList());
     }
 
     private UiResponse breakHolds(UiRequest request, Viewer viewer) {
@@ -166,7 +192,9 @@ public final class UiApi {
         try {
             if (!viewer.breakHolds(name, reason, token)) {
                 return UiResponse.error(
-                        409, "hold-changed", "The lock is no longer held with this token. name=" + name + " token=" + token);
+                        409,
+                        "hold-changed",
+                        "The lock is no longer held with this token. name=" + name + " token=" + token);
             }
         } catch (LockException e) {
             return failure(e);

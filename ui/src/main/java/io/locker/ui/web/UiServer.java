@@ -24,8 +24,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the page over plain HTTP. A random token, made at start-up, is the only login. It is required to break a
- * lock, and also to read unless the server listens on a loopback address.
+ * Serves the page over plain HTTP. A random token, made at start-up, is the only login. It is required to break a lock,
+ * and also to read unless the server listens on a loopback address.
  */
 public final class UiServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(UiServer.class.getName());
@@ -98,7 +98,10 @@ public final class UiServer implements AutoCloseable {
                 response = answer(exchange);
             } catch (RuntimeException e) {
                 LOG.log(System.Logger.Level.WARNING, "A request of the page failed.", e);
-                response = UiResponse.error(500, "fault", "The request failed. cause=" + e.getClass().getName());
+                response = UiResponse.error(
+                        500,
+                        "fault",
+                        "The request failed. cause=" + e.getClass().getName());
             }
             byte[] body = response.body();
             response.headers().forEach(exchange.getResponseHeaders()::set);
@@ -116,7 +119,9 @@ public final class UiServer implements AutoCloseable {
         List<String> hosts = headers.getOrDefault("Host", List.of());
         if (hosts.size() != 1 || !OriginCheck.isOwnHost(hosts.get(0), listen.getHostString())) {
             return UiResponse.error(
-                    403, "forbidden", "Open the page by IP address, as localhost, or by the name in --listen. host=" + hosts);
+                    403,
+                    "forbidden",
+                    "Open the page by IP address, as localhost, or by the name in --listen. host=" + hosts);
         }
         byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY + 1);
         if (body.length > MAX_BODY) {

@@ -69,7 +69,9 @@ final class ViewJson {
                 .put("elections", all.elections().size())
                 .put("shardGroups", all.shardGroups().size())
                 .put("jobs", all.jobs().size())
-                .put("failedJobs", all.jobs().stream().filter(JobStatus::hasFailed).count());
+                .put(
+                        "failedJobs",
+                        all.jobs().stream().filter(JobStatus::hasFailed).count());
     }
 
     JsonObject lock(ObservedLock lock, int maxClaims) {
@@ -79,7 +81,12 @@ final class ViewJson {
                 .put("limit", lock.limit())
                 .put("holderCount", lock.holders().size())
                 .put("waiterCount", lock.waiters().size())
-                .put("holders", lock.holders().stream().limit(maxClaims).map(this::holder).toList())
+                .put(
+                        "holders",
+                        lock.holders().stream()
+                                .limit(maxClaims)
+                                .map(this::holder)
+                                .toList())
                 .put("waiters", waiters(lock, maxClaims));
         return waiting(json, "longestWaitMillis", lock.longestWait())
                 .put("inCycle", graph.isInCycle(lock.name()))
@@ -156,8 +163,11 @@ final class ViewJson {
                 .put("holdCount", client.holds().size())
                 .put("waitCount", client.waitsFor().size())
                 .put("holds", client.holds().stream().limit(MAX_NAMES).toList())
-                .put("waitsFor", client.waitsFor().stream().distinct().limit(MAX_NAMES).toList());
-        return waiting(json, "longestWaitMillis", client.longestWait()).put("inCycle", graph.isInCycle(client.client()));
+                .put(
+                        "waitsFor",
+                        client.waitsFor().stream().distinct().limit(MAX_NAMES).toList());
+        return waiting(json, "longestWaitMillis", client.longestWait())
+                .put("inCycle", graph.isInCycle(client.client()));
     }
 
     /** A former leader leaves its value behind, and a candidate that a transfer passes by holds the lock briefly. */
@@ -187,9 +197,14 @@ final class ViewJson {
                         .put("member", member.name())
                         .put("liveness", member.who().liveness())
                         .put("shardCount", member.shards().size())
-                        .put("shards", member.shards().stream().limit(MAX_SHARDS).toList()))
+                        .put(
+                                "shards",
+                                member.shards().stream().limit(MAX_SHARDS).toList()))
                 .toList();
-        return new JsonObject().put("name", group.name()).put("ownedCount", group.owned()).put("members", members);
+        return new JsonObject()
+                .put("name", group.name())
+                .put("ownedCount", group.owned())
+                .put("members", members);
     }
 
     JsonObject job(JobStatus job) {
@@ -197,8 +212,14 @@ final class ViewJson {
                 .put("name", job.history().job())
                 .put("running", job.running())
                 .put("failed", job.hasFailed())
-                .put("sinceSuccessMillis", job.history().lastSuccess().map(job::endOf).map(view::elapsed))
-                .put("runs", job.history().runs().stream().map(run -> run(run, job.endOf(run))).toList());
+                .put(
+                        "sinceSuccessMillis",
+                        job.history().lastSuccess().map(job::endOf).map(view::elapsed))
+                .put(
+                        "runs",
+                        job.history().runs().stream()
+                                .map(run -> run(run, job.endOf(run)))
+                                .toList());
     }
 
     private JsonObject run(JobRun run, Since end) {

@@ -89,7 +89,9 @@ final class Chromium implements AutoCloseable {
                     .filter(element => element.checkVisibility())
                     .map(element => element.textContent);
                 """, selector);
-        return texts instanceof List<?> list ? list.stream().map(String::valueOf).toList() : List.of();
+        return texts instanceof List<?> list
+                ? list.stream().map(String::valueOf).toList()
+                : List.of();
     }
 
     /** Waits until a visible match contains the text. */

@@ -34,7 +34,8 @@ final class PostgresBatchTest {
                     PostgresAddress.of(BackendUri.parse(testSchema.address("options=-c%20synchronous_commit%3Doff")))),
             new PostgresErrors("test"),
             LONG);
-    private final PostgresRecordStore store = new PostgresRecordStore(calls, testSchema.schema(), true);
+    private final PostgresRecordStore store =
+            new PostgresRecordStore(calls, testSchema.schema(), true, new PostgresWakeKey());
 
     @AfterEach
     void close() {

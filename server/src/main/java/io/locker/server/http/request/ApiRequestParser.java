@@ -159,9 +159,8 @@ public final class ApiRequestParser {
                     .refused();
         }
         if (body.has("ttl") || body.has("requestId")) {
-            throw Problem.malformed(
-                            "The fields ttl and requestId apply" + " only to holds without a session; a session has its own lease and request"
-                                    + " numbers.")
+            throw Problem.malformed("The fields ttl and requestId apply"
+                            + " only to holds without a session; a session has its own lease and request" + " numbers.")
                     .refused();
         }
         long number = body.longNumber("request", GREATEST_NUMBER)
