@@ -3,7 +3,6 @@ package io.locker.nis;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.Backoff;
 import io.locker.nis.rpc.Deadline;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
@@ -19,11 +18,11 @@ import java.util.function.Function;
 final class BucketStore implements AutoCloseable {
     private static final long SHORTEST_POLL = 4_000_000L;
     private static final long LONGEST_POLL = 50_000_000L;
-    private static final Backoff REBUILDS = Backoff.ofMillis(80, 640);
 
     private final NisAccountClient passwd;
     private final Duration requestTimeout;
     private final TimeSource time;
+    private final RebuildPacer pacer = new RebuildPacer();
 
     /** The bucket after an update, and whether the update wrote it. */
     record Result(GecosBucket bucket, boolean written) {}
@@ -90,13 +89,12 @@ final class BucketStore implements AutoCloseable {
     }
 
     /**
-     * Polls until the map shows another entry than the old one. The script that builds the map sleeps for ten seconds
-     * if it meets another build, so a map that stands still gets a new build asked for, ever less often.
+     * Polls until the map shows a different entry. The script that builds the map sleeps for ten seconds if it meets
+     * another build, so the writer asks for a new build while the map does not change.
      */
     private PasswdEntry awaitChange(PasswdEntry old, Deadline deadline, Function<String, LockException> failure) {
         long began = time.nanos();
-        long rebuildAfter = REBUILDS.first();
-        int rebuilds = 0;
+        RebuildPacer.Wait rebuilds = pacer.begin();
         long waited = 0;
         try {
             while (deadline.pause(Math.min(LONGEST_POLL, SHORTEST_POLL + waited / 8))) {
@@ -105,14 +103,14 @@ final class BucketStore implements AutoCloseable {
                     return entry;
                 }
                 waited = time.nanos() - began;
-                if (waited >= rebuildAfter) {
+                if (rebuilds.takeTurn(waited)) {
                     passwd.rebuild(deadline);
-                    rebuilds++;
-                    rebuildAfter = waited + REBUILDS.delay(rebuilds);
                 }
             }
         } catch (LockException e) {
             throw failure.apply(" account=" + old.name() + " detail=" + e.getMessage());
+        } finally {
+            rebuilds.end(time.nanos() - began);
         }
         throw failure.apply(" account=" + old.name());
     }
