@@ -39,8 +39,9 @@ class RebuildPacerTest {
     void aSlowMasterGetsAtMostOneExtraBuildPerWrite(long buildMillis) {
         requestsWithin(buildMillis);
 
-        int requests =
-                IntStream.range(0, 100).map(write -> requestsWithin(buildMillis)).sum();
+        int requests = IntStream.range(0, 100)
+                .map(write -> requestsWithin(buildMillis))
+                .sum();
 
         assertThat(requests).isLessThanOrEqualTo(100);
     }
