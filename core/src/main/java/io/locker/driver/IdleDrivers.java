@@ -1,5 +1,6 @@
 package io.locker.driver;
 
+import io.locker.api.LockName;
 import io.locker.spi.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,13 +8,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The drivers that have no work, and remain only because their record may save the next acquire a request. One timer
- * serves all of them, so releasing many locks starts no more tasks than releasing one.
+ * What a client keeps of locks that it no longer uses: the drivers whose record may save the next acquire a request,
+ * and the names of dropped drivers. One timer serves all of them, so releasing many locks starts no more tasks than
+ * releasing one.
  */
 final class IdleDrivers {
     private final ClientContext client;
     private final long interval;
     private final ReentrantLock mutex = new ReentrantLock();
+    private final RecentLocks recent = new RecentLocks();
     private List<StoreLockDriver> drivers = new ArrayList<>();
     private TimeSource.@Nullable Timer timer;
 
@@ -27,6 +30,26 @@ final class IdleDrivers {
         mutex.lock();
         try {
             drivers.add(driver);
+        } finally {
+            mutex.unlock();
+        }
+        scheduleCheck();
+    }
+
+    /** Remembers the name of a dropped driver for at least one interval, however many others follow. */
+    void dropped(LockName name) {
+        if (recent.add(name, client.time().nanos())) {
+            scheduleCheck();
+        }
+    }
+
+    List<LockName> droppedSince(long since) {
+        return recent.usedSince(since);
+    }
+
+    private void scheduleCheck() {
+        mutex.lock();
+        try {
             if (timer == null && !client.isClosed()) {
                 timer = client.time()
                         .at(
@@ -49,6 +72,9 @@ final class IdleDrivers {
             mutex.unlock();
         }
         due.forEach(StoreLockDriver::onIdleCheck); // outside the mutex, because drivers call add under their own
+        if (recent.trim(client.time().nanos() - interval)) {
+            scheduleCheck();
+        }
     }
 
     void close() {

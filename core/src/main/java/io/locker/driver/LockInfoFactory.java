@@ -109,9 +109,9 @@ public final class LockInfoFactory {
     }
 
     public static Optional<AttachedValue> attached(@Nullable LockAttachment attached, long now) {
-        return Optional.ofNullable(attached)
-                .filter(value -> value.until() == 0 || value.until() > now)
-                .map(value -> new AttachedValue(value.text(), age(now, value)));
+        return attached != null && (attached.until() == 0 || attached.until() > now)
+                ? Optional.of(new AttachedValue(attached.text(), age(now, attached)))
+                : Optional.empty();
     }
 
     private static Duration age(long now, LockAttachment value) {

@@ -1,6 +1,7 @@
 package io.locker.driver;
 
 import io.locker.api.LockName;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,21 +12,39 @@ import java.util.concurrent.locks.ReentrantLock;
  * hold is then back, under a session that lives and has forgotten it.
  */
 final class RecentLocks {
-    /** Bounds the reads with which each client greets a store that has just come back. */
+    /** How many locks {@link #trim} leaves. This bounds the reads that each client sends after a longer outage. */
     static final int MOST = 256;
 
     private final ReentrantLock guard = new ReentrantLock();
     /** The oldest first. */
     private final Map<LockName, Long> lastUsed = new LinkedHashMap<>();
 
-    void add(LockName name, long now) {
+    /** Remembers a lock, and returns whether there are now enough locks for {@link #trim}. */
+    boolean add(LockName name, long now) {
         guard.lock();
         try {
             lastUsed.remove(name);
             lastUsed.put(name, now);
-            if (lastUsed.size() > MOST) {
-                lastUsed.remove(lastUsed.keySet().iterator().next());
+            return lastUsed.size() > MOST;
+        } finally {
+            guard.unlock();
+        }
+    }
+
+    /**
+     * Forgets the locks that were last used before a time, except the latest {@link #MOST} of them. Returns whether a
+     * later call can forget more.
+     */
+    boolean trim(long before) {
+        guard.lock();
+        try {
+            long old =
+                    lastUsed.values().stream().takeWhile(at -> at - before < 0).count();
+            for (Iterator<LockName> oldest = lastUsed.keySet().iterator(); old > MOST; old--) {
+                oldest.next();
+                oldest.remove();
             }
+            return lastUsed.size() > MOST;
         } finally {
             guard.unlock();
         }

@@ -62,7 +62,6 @@ final class StoreAdapter implements BackendAdapter {
     private final AtomicBoolean sweeping = new AtomicBoolean();
     private final DeadSessionCleanup sweep;
     private final Map<LockName, StoreLockDriver> drivers = new ConcurrentHashMap<>();
-    private final RecentLocks recent = new RecentLocks();
     private final LingerDeadlines lingering = new LingerDeadlines();
     private final TokenFloor tokenFloor;
     private final BatchPoller poller;
@@ -233,7 +232,9 @@ final class StoreAdapter implements BackendAdapter {
         public void gap() {
             drivers.values().forEach(driver -> driver.wake(session));
             // A session outlives an outage of one lease at most; the second is for a replica that lagged.
-            recent.usedSince(client.time().nanos() - 2 * lease.toNanos()).forEach(this::wake);
+            idleDrivers
+                    .droppedSince(client.time().nanos() - 2 * lease.toNanos())
+                    .forEach(this::wake);
         }
     }
 
@@ -318,7 +319,7 @@ final class StoreAdapter implements BackendAdapter {
 
     void drop(LockName name, StoreLockDriver driver) {
         if (driver.wasWanted()) {
-            recent.add(name, client.time().nanos());
+            idleDrivers.dropped(name);
         }
         drivers.remove(name, driver);
     }

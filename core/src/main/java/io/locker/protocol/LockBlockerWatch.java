@@ -45,9 +45,10 @@ final class LockBlockerWatch {
 
     /** Whether a ticket lies in the inbox, whose number the next write settles. */
     boolean awaitsNumber(DecodedRecord decoded) {
-        return claims.any(claim -> claim.awaitsNumber()
-                && decoded.coming().standing(claim.id) instanceof Reply.Queued
-                && decoded.written().standing(claim.id) instanceof Reply.Unknown);
+        return decoded.coming().waiting() > 0
+                && claims.any(claim -> claim.awaitsNumber()
+                        && decoded.coming().standing(claim.id) instanceof Reply.Queued
+                        && decoded.written().standing(claim.id) instanceof Reply.Unknown);
     }
 
     /** The sessions that have something at the lock and are neither own nor known to be dead. */

@@ -66,7 +66,7 @@ final class PendingOperations {
 
     /** The operations as they are now. */
     List<PendingOperation> all() {
-        return List.copyOf(open);
+        return new ArrayList<>(open);
     }
 
     void forEach(Consumer<PendingOperation> act) {

@@ -18,7 +18,6 @@ import io.locker.statemachine.OperationContext;
 import io.locker.statemachine.Reply;
 import io.locker.statemachine.StoredResults;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -178,6 +177,9 @@ final class PlannedWrite {
      * answers all, because the record it changed was then the present one.
      */
     List<PlannedOperation> answered(RequiredStep done) {
+        if (done == RequiredStep.WRITE && !any(step -> step.leftOut || step.needsExpiryCheck())) {
+            return steps;
+        }
         List<PlannedOperation> answered = new ArrayList<>(steps.size());
         for (PlannedOperation step : steps) {
             boolean reached = done == RequiredStep.WRITE ? !step.needsExpiryCheck() : step.need == done;
@@ -246,11 +248,14 @@ final class PlannedWrite {
                 && written.claims().size() == 1
                 && written.lingering().isEmpty()
                 && written.attached().isEmpty();
-        // A document has blanks only between its words.
         return alone
-                ? new UncontendedRelease(
-                        state.name(), decoded.record().revision(), session(only.at), " " + only.at + " ")
+                ? new UncontendedRelease(state.name(), decoded.record().revision(), session(only.at), asWord(only.at))
                 : null;
+    }
+
+    /** Returns a claim's id between blanks, which a document has only between its words. */
+    private static String asWord(ClaimId id) {
+        return " ".concat(id.toString()).concat(" ");
     }
 
     /**
@@ -258,10 +263,9 @@ final class PlannedWrite {
      * no place in the order, or drops a value or hands over results because it believes that nobody else waits.
      */
     private Taken taken() {
-        List<String> ids = new ArrayList<>(decoded.record().inbox().size());
-        for (InboxEntry entry : decoded.record().inbox()) {
-            ids.add(entry.id());
-        }
+        List<InboxEntry> inbox = decoded.record().inbox();
+        List<String> ids =
+                inbox.isEmpty() ? List.of() : inbox.stream().map(InboxEntry::id).toList();
         boolean mustBeAll = any(step -> step.isNewcomer() && !step.leftOut)
                 || dropsValue()
                 || any(step -> step.pending.settlesUnlessOthersWait());
@@ -280,7 +284,10 @@ final class PlannedWrite {
 
     /** Who gets the lock, and who has something else to be told. */
     private Set<String> sessionsToWake(Set<String> own) {
-        Set<String> wake = new HashSet<>();
+        if (state.isIdle()) {
+            return Set.of();
+        }
+        List<String> wake = new ArrayList<>();
         for (Grant grant : state.grants()) {
             if (grant.isOpen() && !own.contains(session(grant.claim().id()))) {
                 wake.add(session(grant.claim().id()));
@@ -292,7 +299,7 @@ final class PlannedWrite {
             }
         }
         wake.removeAll(own);
-        return wake.isEmpty() ? Set.of() : wake;
+        return wake.isEmpty() ? Set.of() : Set.copyOf(wake);
     }
 
     /** The requests of the operations that a post does for. */

@@ -344,6 +344,9 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
      * requests, by notes that were already read, or by releases that the store has lost.
      */
     private void withdrawOrphans(LockState coming, long now) {
+        if (coming.isIdle()) {
+            return;
+        }
         for (ClaimId id : coming.claims()) {
             if (sessions.contains(id.session()) && at(id) == null && !pendingOperations.concern(id)) {
                 Reply standing = coming.standing(id);

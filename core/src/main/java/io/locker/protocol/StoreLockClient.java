@@ -6,6 +6,7 @@ import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.Backoff;
 import io.locker.spi.LockRecord;
+import io.locker.spi.SwapResult;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.LockState;
@@ -307,13 +308,9 @@ public final class StoreLockClient {
             pendingOperations.forEach(pending -> pending.deadSessionsChecked = true);
             return;
         }
-        boolean written = response instanceof BackendResponse.Written answer
-                && answer.result().applied();
-        acceptRecord(
-                response instanceof BackendResponse.Written answer
-                        ? answer.result().record()
-                        : ((BackendResponse.CurrentRecord) response).record(),
-                planned);
+        SwapResult swap = response instanceof BackendResponse.Written answer ? answer.result() : null;
+        boolean written = swap != null && swap.applied();
+        acceptRecord(swap != null ? swap.record() : ((BackendResponse.CurrentRecord) response).record(), planned);
         if (planned != null) {
             planned.markAnswered();
             Set<String> missed = planned.missedKeepers(decoded, claims.sessions());

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** What it costs to acquire and release a lock whose name was never used. */
 final class NewNamesTest {
-    private static final int NAMES = 200;
+    private static final int NAMES = 2 * RecentLocks.MOST;
 
     /** Holds in the interpreter too. Compiled code allocates less. */
     private static final int MAX_BYTES_PER_CYCLE = 10_000;
@@ -71,8 +71,8 @@ final class NewNamesTest {
     }
 
     @Test
-    void aFreeLockLeavesNoTimer() throws InterruptedException {
-        assertThat(timersLeftBy(AcquireOptions.defaults())).isZero();
+    void freeLocksShareOneTimer() throws InterruptedException {
+        assertThat(timersLeftBy(AcquireOptions.defaults())).isOne();
     }
 
     @Test

@@ -20,10 +20,19 @@ final class RecentLocksTest {
         recent.add(job(0), 0);
         recent.add(job(RecentLocks.MOST), 0);
 
+        assertThat(recent.trim(1)).isFalse();
         assertThat(recent.usedSince(0))
                 .hasSize(RecentLocks.MOST)
                 .contains(job(0))
                 .doesNotContain(job(1));
+    }
+
+    @Test
+    void theLatestLocksStayHoweverManyTheyAre() {
+        IntStream.range(0, 1_000).forEach(i -> recent.add(job(i), i));
+
+        assertThat(recent.trim(400)).isTrue();
+        assertThat(recent.usedSince(0)).hasSize(600 + RecentLocks.MOST).endsWith(job(999));
     }
 
     @Test

@@ -26,7 +26,17 @@ final class SharedScriptCalls {
     private volatile @Nullable Call latest;
 
     /** One lock's part of a call: the key of its hash, its name, and the script's argument for it. */
-    record Part(byte[] key, byte[] name, byte[] argument) {}
+    static final class Part {
+        private final byte[] key;
+        private final byte[] name;
+        private final byte[] argument;
+
+        Part(byte[] key, byte[] name, byte[] argument) {
+            this.key = key;
+            this.name = name;
+            this.argument = argument;
+        }
+    }
 
     /** The script's time, and its result for one lock. */
     record Result(long now, RedisReply reply) {}

@@ -95,6 +95,23 @@ final class LostReleaseTest {
     }
 
     @Test
+    void isMadeAgainHoweverManyLocksFollowedItWithinASecond() throws InterruptedException {
+        Hold hold = locker.lock(NAME.value()).acquire();
+        String held = store.read(NAME).document();
+        hold.close();
+        for (int i = 0; i < 300; i++) {
+            locker.lock("later/" + i).acquire().close();
+        }
+        assertThat(store.compareAndSet(new Swap(NAME, 0, held, Swap.Taken.NOTHING, Set.of()))
+                        .applied())
+                .isTrue();
+
+        listeners.forEach(WakeListener::gap);
+
+        Await.until("the lock is free", this::isFree);
+    }
+
+    @Test
     void isMadeAgainWhenTheClientSweepsTheLock() throws InterruptedException {
         Hold other = loseARelease(AcquireOptions.defaults());
 

@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
  * database, written by the transaction that it tells of. SQLite keeps a number in shared memory that changes with each
  * commit of another connection; reading it is cheap, and only when it has changed are the rows looked for.
  *
- * <p>How often it reads depends on what this client does. One that only holds, or does nothing, reads ten times a
+ * <p>How often it reads depends on what this client does. One that only holds, or does nothing, reads four times a
  * second whatever the others write. One that takes or awaits locks reads more often, and most often while locks change.
  * Heartbeats change no lock.
  */
 final class FileWakeUpPoller {
     private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(12);
-    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long BLIND_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long FIRST_CHORES_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -273,12 +273,15 @@ final class FileWakeUpPoller {
     }
 
     private List<StoredWakeUp> rows(SqliteStatementRunner sql) throws SQLException {
-        // The version before the rows: what is committed between the two changes it again for the next look.
-        long present = sql.number("pragma data_version");
+        boolean idle = isIdle(System.nanoTime());
+        // The version before the rows: what is committed between the two changes it again for the next look. An idle
+        // client with one session skips it: that statement costs as much as the query that it might save.
+        long present = idle && sessions.size() == 1 ? NONE : sql.number("pragma data_version");
+        boolean changed = present == NONE || present != version;
         List<StoredWakeUp> rows = new ArrayList<>();
         for (Map.Entry<String, ListeningSession> entry : sessions.entrySet()) {
             ListeningSession listening = entry.getValue();
-            if (present != version || !listening.looked) {
+            if (changed || !listening.looked) {
                 rows.addAll(sql.all(
                         row -> new StoredWakeUp(listening, new LockName(row.getString(1)), row.getLong(2)),
                         WOKEN,
@@ -287,7 +290,7 @@ final class FileWakeUpPoller {
                 listening.looked = true;
             }
         }
-        if (present != version && !isIdle(System.nanoTime())) {
+        if (changed && !idle) {
             counter = sql.number(COUNTER);
         }
         version = present;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.LockName;
 import io.locker.spi.BackendUri;
+import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.TimeSource;
@@ -54,7 +55,31 @@ final class FileWakeUpPollerTest {
     void anIdleClientRestsWhateverOthersDo() {
         anotherClientChangesALock();
 
-        assertThat(restMillis()).isEqualTo(100);
+        assertThat(restMillis()).isEqualTo(250);
+    }
+
+    @Test
+    void aReadMakesAnIdleClientActiveOnlyIfAClaimWaits() {
+        String held = "locker 1\ndrawn 2\nhold a/1 exclusive\n";
+
+        wakeUps.onRead(new LockRecord(1, 1, held, List.of(), 1));
+        assertThat(restMillis()).isEqualTo(250);
+
+        wakeUps.onRead(new LockRecord(2, 2, held + "wait b/1 exclusive 2\n", List.of(), 2));
+        assertThat(restMillis()).isLessThanOrEqualTo(12);
+    }
+
+    @Test
+    void anIdleClientGetsEachOfItsWakeUps() {
+        WakeRecorder woken = new WakeRecorder();
+        wakeUps.listen("other", woken);
+        try (StoreBackend waker = FileStoreSubject.open(directory, Await.SOON, TimeSource.system())) {
+            for (String name : List.of("first", "second")) {
+                waker.post(new LockName(name), List.of(), Set.of("other"));
+
+                Await.until("the wake-up has come", () -> woken.heard(new LockName(name)));
+            }
+        }
     }
 
     @Test

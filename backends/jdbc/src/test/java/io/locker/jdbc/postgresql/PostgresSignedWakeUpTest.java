@@ -113,7 +113,7 @@ final class PostgresSignedWakeUpTest {
     }
 
     @Test
-    void aSchemaWithoutTheKeySendsPlainWakeUpsUntilItsOwnerOpensAClient() {
+    void anOlderSchemaSendsPlainWakeUpsUntilItsOwnerOpensAClient() {
         try (StoreBackend store = open()) {
             testSchema.run("drop sequence SCHEMA.locker_wake_key", "drop function SCHEMA.locker_tell_signed");
             store.sessions().open(new NewSession("waiter", Duration.ofMinutes(5), "holder"), woken);
