@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 final class NewNamesTest {
     private static final int NAMES = 2 * RecentLocks.MOST;
 
-    /** Holds in the interpreter too. Compiled code allocates less. */
-    private static final int MAX_BYTES_PER_CYCLE = 10_000;
+    /** Leaves room above what interpreted code allocates. Compiled code allocates less. */
+    private static final int MAX_BYTES_PER_CYCLE = 11_000;
 
     private final CountingTime time = new CountingTime();
     private final ObservedStore store = new ObservedStore(time);

@@ -78,7 +78,7 @@ class InvariantsTest {
 
         @Test
         void countsThatAreNotThoseOfTheHolders() {
-            lock.holders.replace(grant(shared("a1")), grant(shared("a1")));
+            lock.holders.add(grant(shared("a1")));
             lock.holders.replace(grant(exclusive("b1")), grant(shared("a1")));
             assertBroken("The counts are not those of the holders.");
         }
