@@ -63,6 +63,7 @@
     <grpc.version>1.83.1</grpc.version>
     <grpc-js.version>1.9.15</grpc-js.version>
     <!-- Of the two kinds that grpc brings, the one for servers. -->
+    <gson.version>2.14.0</gson.version>
     <guava.version>33.6.0-jre</guava.version>
     <h2.version>2.5.252</h2.version>
     <hikari.version>7.0.2</hikari.version>
@@ -458,6 +459,11 @@
             <artifactId>protobuf-java-util</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.google.code.gson</groupId>
+        <artifactId>gson</artifactId>
+        <version>${gson.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>

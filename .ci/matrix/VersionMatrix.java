@@ -1,6 +1,7 @@
 import io.locker.server.LockerServer;
 import io.locker.server.ServerConfig;
 import io.locker.server.NodeAddress;
+import io.locker.testkit.server.EtcdLaunchConfig;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.RabbitLaunchConfig;
@@ -36,6 +37,7 @@ final class VersionMatrix {
         List<String> addresses = new ArrayList<>(List.of("file:" + work.resolve("locks")));
         addresses.addAll(start(PostgresLaunchConfig.PLAIN, ""));
         addresses.addAll(start(RedisLaunchConfig.PLAIN, ""));
+        addresses.addAll(start(EtcdLaunchConfig.PLAIN, ""));
         addresses.addAll(start(RabbitLaunchConfig.PLAIN, ""));
         addresses.addAll(start(KafkaLaunchConfig.PLAIN, "/locker?replication=1&partitions=1"));
         NodeAddress node =

@@ -44,6 +44,11 @@
       <artifactId>protobuf-java</artifactId>
     </dependency>
     <dependency>
+      <!-- For etcd's JSON gateway. gRPC brings it anyway. -->
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.locker</groupId>
       <artifactId>locker-testkit</artifactId>
       <scope>test</scope>

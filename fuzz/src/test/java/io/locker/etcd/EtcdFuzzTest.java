@@ -16,6 +16,8 @@ import io.locker.etcd.proto.TxnResponse;
 import io.locker.fuzz.RefusalChecks;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreSessions.WakeListener;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -49,6 +51,28 @@ class EtcdFuzzTest {
             }
         });
         assertThat(EtcdException.ofCall(Status.UNKNOWN.withDescription(text))).hasMessageMatching("[A-Z].*\\.");
+    }
+
+    static Stream<byte[]> gatewayResponses() {
+        return Stream.of(
+                        "{\"header\":{},\"responses\":[{\"response_range\":{\"kvs\":[{\"key\":\"YQ==\"}]}}]}",
+                        "{\"result\":{\"header\":{\"revision\":\"x\"}}}\n{\"error\":{\"message\":[]}}\n",
+                        "{\"error\":\"no leader\",\"message\":\"no leader\",\"code\":14}",
+                        "{\"header\":{},\"responses\":[" + "{\"response_txn\":{\"responses\":[".repeat(5000),
+                        "<html>",
+                        "")
+                .map(text -> text.getBytes(UTF_8));
+    }
+
+    @MethodSource("gatewayResponses")
+    @FuzzTest
+    void aResponseOfTheGatewayEndsItsCall(byte[] bytes) {
+        List<TxnResponse> messages = new ArrayList<>();
+        EtcdGatewayResponse<TxnResponse> response = new EtcdGatewayResponse<>(EtcdMethods.TXN, messages::add);
+        response.begin(200);
+        response.read(bytes, true);
+
+        assertThat(response.status()).isCompletedWithValueMatching(status -> !status.isOk() || !messages.isEmpty());
     }
 
     static Stream<byte[]> responses() {

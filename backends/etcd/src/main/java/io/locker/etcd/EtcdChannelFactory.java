@@ -2,6 +2,10 @@ package io.locker.etcd;
 
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
@@ -10,19 +14,22 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.IdentityCipherSuiteFilter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.locker.internal.DaemonThreads;
 import io.locker.internal.TlsOptions;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the gRPC channels of one client. They repeat no request, and share one thread that nothing may block. */
+/** Creates the gRPC channels and the sockets of one client. They share one thread that nothing may block. */
 final class EtcdChannelFactory implements AutoCloseable {
-    private static final int MAX_RESPONSE_BYTES = 64 << 20;
-
     /** A fixed window spares the pings with which gRPC would tune it. */
     private static final int WINDOW_BYTES = 4 << 20;
 
@@ -43,13 +50,12 @@ final class EtcdChannelFactory implements AutoCloseable {
 
     /** Returns a channel that has not connected yet, with the current contents of the files for TLS. */
     ManagedChannel create(URI member) {
-        String host = member.getHost().replace("[", "").replace("]", "");
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(host, member.getPort())
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(host(member), member.getPort())
                 .eventLoopGroup(loop)
                 .channelType(NioSocketChannel.class)
                 .directExecutor()
                 .proxyDetector(address -> null)
-                .maxInboundMessageSize(MAX_RESPONSE_BYTES)
+                .maxInboundMessageSize(EtcdConnection.MAX_RESPONSE_BYTES)
                 .flowControlWindow(WINDOW_BYTES)
                 .disableRetry()
                 .disableServiceConfigLookUp();
@@ -57,6 +63,49 @@ final class EtcdChannelFactory implements AutoCloseable {
                         ? builder.usePlaintext()
                         : builder.sslContext(withHttp2(tls.load().context())))
                 .build();
+    }
+
+    private static String host(URI member) {
+        return member.getHost().replace("[", "").replace("]", "");
+    }
+
+    /** Returns a source of sockets to a member, with the current contents of the files for TLS. */
+    Supplier<CompletableFuture<Channel>> sockets(URI member) {
+        SSLContext context = tls == null ? null : tls.load().context();
+        // Looking up the host blocks, so neither the caller nor the I/O thread does it.
+        return () -> CompletableFuture.supplyAsync(
+                        () -> new InetSocketAddress(host(member), member.getPort()),
+                        task -> DaemonThreads.start("locker-etcd-lookup", task))
+                .thenCompose(address -> connect(address, member, context));
+    }
+
+    private CompletableFuture<Channel> connect(InetSocketAddress address, URI member, @Nullable SSLContext context) {
+        CompletableFuture<Channel> connected = new CompletableFuture<>();
+        var unused = new Bootstrap()
+                .group(loop)
+                .channel(NioSocketChannel.class)
+                .disableResolver()
+                .handler(context == null ? new ChannelInboundHandlerAdapter() : tlsHandler(context, member))
+                .connect(address)
+                .addListener((ChannelFutureListener) attempt -> {
+                    if (attempt.isSuccess()) {
+                        connected.complete(attempt.channel());
+                    } else {
+                        connected.completeExceptionally(attempt.cause());
+                    }
+                });
+        return connected;
+    }
+
+    private static SslHandler tlsHandler(SSLContext context, URI member) {
+        SSLEngine engine = context.createSSLEngine(host(member), member.getPort());
+        engine.setUseClientMode(true);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        engine.setSSLParameters(parameters);
+        SslHandler handler = new SslHandler(engine);
+        handler.setHandshakeTimeoutMillis(0); // The caller has a deadline.
+        return handler;
     }
 
     /** Wraps the JDK's context, so that its system properties and its defaults apply. gRPC verifies the host name. */

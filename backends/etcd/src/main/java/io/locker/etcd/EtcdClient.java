@@ -1,5 +1,6 @@
 package io.locker.etcd;
 
+import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.locker.api.BackendUnavailableException;
 import io.locker.etcd.EtcdException.Kind;
@@ -128,7 +129,7 @@ final class EtcdClient implements AutoCloseable {
     }
 
     /** Sends what does no harm if it is done twice; throws BackendUnavailableException. */
-    <Q, R> R callIdempotent(MethodDescriptor<Q, R> method, Q request, long deadline) {
+    <Q extends Message, R extends Message> R callIdempotent(MethodDescriptor<Q, R> method, Q request, long deadline) {
         try {
             return call(method, request, true, deadline);
         } catch (EtcdException e) {
@@ -145,8 +146,8 @@ final class EtcdClient implements AutoCloseable {
         }
     }
 
-    private <Q, R> R call(MethodDescriptor<Q, R> method, Q request, boolean idempotent, long deadline)
-            throws EtcdException {
+    private <Q extends Message, R extends Message> R call(
+            MethodDescriptor<Q, R> method, Q request, boolean idempotent, long deadline) throws EtcdException {
         if (time.nanos() - deadline >= 0) {
             throw new BackendUnavailableException("No answer came from etcd in time. address=" + address, null);
         }
@@ -173,8 +174,8 @@ final class EtcdClient implements AutoCloseable {
         lastTerm = header.getRaftTerm();
     }
 
-    private <Q, R> R callMembers(MethodDescriptor<Q, R> method, Q request, boolean idempotent, long deadline)
-            throws EtcdException {
+    private <Q extends Message, R extends Message> R callMembers(
+            MethodDescriptor<Q, R> method, Q request, boolean idempotent, long deadline) throws EtcdException {
         boolean isLogin = request instanceof LoginRequest;
         Map<URI, EtcdException> unusable = new HashMap<>();
         EtcdException passing = null;

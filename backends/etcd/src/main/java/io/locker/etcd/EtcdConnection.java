@@ -1,65 +1,21 @@
 package io.locker.etcd;
 
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.ConnectivityState;
-import io.grpc.Context;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
+import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.locker.etcd.proto.RangeRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/**
- * One connection to one member, shared by all threads. A connection that has failed is replaced instead of reconnected,
- * so gRPC's back-off delays nothing, and renewed certificates take effect.
- */
-final class EtcdConnection {
-    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+/** A connection to one member, shared by all threads. It repeats no request. */
+interface EtcdConnection {
+    /** The limit for one response. */
+    int MAX_RESPONSE_BYTES = 64 << 20;
 
-    /** Makes a member without a leader refuse a request at once, and end its watches. */
-    private static final Metadata.Key<String> HAS_LEADER =
-            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
-
-    private final ManagedChannel channel;
-    private final CompletableFuture<Status> established = new CompletableFuture<>();
-
-    private EtcdConnection(ManagedChannel channel) {
-        this.channel = channel;
-    }
-
-    /** Starts to connect, and does not wait. */
-    static EtcdConnection open(ManagedChannel channel) {
-        EtcdConnection connection = new EtcdConnection(channel);
-        connection.followState();
-        return connection;
-    }
-
-    private void followState() {
-        ConnectivityState state = channel.getState(true);
-        switch (state) {
-            case READY -> established.complete(Status.OK);
-            case IDLE, CONNECTING -> channel.notifyWhenStateChanged(state, this::followState);
-            case TRANSIENT_FAILURE, SHUTDOWN -> {
-                // Only a call reveals why a channel failed. This one has no key, so etcd would refuse it too.
-                CompletableFuture<?> unused = start(EtcdMethods.RANGE, RangeRequest.getDefaultInstance(), "", r -> {})
-                        .thenAccept(established::complete)
-                        .thenRun(channel::shutdown);
-            }
-        }
-    }
-
-    /** Completes with OK once the member has answered the handshake of HTTP/2, or with the reason why it has not. */
-    CompletableFuture<Status> established() {
-        return established;
-    }
+    /** Completes with OK once the member has shown that it speaks the protocol, or with the reason why it has not. */
+    CompletableFuture<Status> established();
 
     /** Returns whether the connection is open or still being made. */
-    boolean isUsable() {
-        return !established.isDone() || channel.getState(false) == ConnectivityState.READY;
-    }
+    boolean isUsable();
 
     /**
      * Sends one request.
@@ -68,62 +24,12 @@ final class EtcdConnection {
      * @param responses runs on the I/O thread, and must not block
      * @return the final status; cancelling this future cancels the call
      */
-    <Q, R> CompletableFuture<Status> start(
-            MethodDescriptor<Q, R> method, Q request, String token, Consumer<R> responses) {
-        CompletableFuture<Status> closed = new CompletableFuture<>();
-        ClientCall<Q, R> call = newDetachedCall(method);
-        call.start(
-                new ClientCall.Listener<>() {
-                    @Override
-                    public void onMessage(R response) {
-                        responses.accept(response);
-                    }
-
-                    @Override
-                    public void onClose(Status status, Metadata trailers) {
-                        closed.complete(status);
-                    }
-                },
-                headers(token));
-        call.request(Integer.MAX_VALUE);
-        call.sendMessage(request);
-        if (method.getType().clientSendsOneMessage()) {
-            call.halfClose();
-        }
-        CompletableFuture<?> unused = closed.whenComplete((status, cancellation) -> {
-            if (cancellation != null) {
-                call.cancel("The client no longer waits for this call.", null);
-            }
-        });
-        return closed;
-    }
-
-    /** A caller that serves a gRPC request must not pass its deadline or its cancellation on to a release. */
-    private <Q, R> ClientCall<Q, R> newDetachedCall(MethodDescriptor<Q, R> method) {
-        Context callers = Context.ROOT.attach();
-        try {
-            return channel.newCall(method, CallOptions.DEFAULT);
-        } finally {
-            Context.ROOT.detach(callers);
-        }
-    }
-
-    private static Metadata headers(String token) {
-        Metadata headers = new Metadata();
-        headers.put(HAS_LEADER, "true");
-        if (!token.isEmpty()) {
-            headers.put(TOKEN, token);
-        }
-        return headers;
-    }
+    <Q extends Message, R extends Message> CompletableFuture<Status> start(
+            MethodDescriptor<Q, R> method, Q request, String token, Consumer<R> responses);
 
     /** Closes the connection as soon as its calls have ended. */
-    void retire() {
-        channel.shutdown();
-    }
+    void retire();
 
     /** Closes the connection, and fails its calls. */
-    void close() {
-        channel.shutdownNow();
-    }
+    void close();
 }

@@ -40,8 +40,12 @@ final class EtcdException extends Exception {
 
     private static final int MAX_DETAIL = 200;
     private static final String NOT_ETCD =
-            "No etcd of version 3.4 or later answers here; check the port, and that a proxy passes gRPC on.";
-    private static final Pattern NOT_HTTP_2 = Pattern.compile("First received frame was not SETTINGS|Failed ALPN");
+            "No etcd of version 3.4 or later answers here, over gRPC or through its JSON gateway; check the port.";
+
+    /** What Netty and the JDK report if the server speaks no HTTP/2. */
+    private static final Pattern NOT_HTTP_2 =
+            Pattern.compile("First received frame was not SETTINGS|Failed ALPN|no_application_protocol");
+
     private static final List<Meaning> MEANINGS = List.of(
             new Meaning(
                     "no leader", Kind.NOT_ACCEPTED, "The etcd cluster has no leader; look for members that are down."),
@@ -117,15 +121,16 @@ final class EtcdException extends Exception {
     static EtcdException ofConnect(Status status) {
         String said = detail(status);
         Throwable cause = status.getCause();
+        if (status.getCode() == Status.Code.UNIMPLEMENTED
+                || NOT_HTTP_2.matcher(said).find()) {
+            return new EtcdException(Kind.MEMBER_UNUSABLE, NOT_ETCD, said, cause);
+        }
         if (!new BackendUnavailableException("", cause).mayPass()) {
             return new EtcdException(
                     Kind.MEMBER_UNUSABLE,
                     "TLS with etcd failed; check ca, cert, key and the name of the host.",
                     said,
                     cause);
-        }
-        if (NOT_HTTP_2.matcher(said).find()) {
-            return new EtcdException(Kind.MEMBER_UNUSABLE, NOT_ETCD, said, cause);
         }
         return new EtcdException(Kind.NOT_ACCEPTED, "No member of etcd can be reached.", said, cause);
     }
@@ -148,6 +153,11 @@ final class EtcdException extends Exception {
 
     Kind kind() {
         return kind;
+    }
+
+    /** Returns whether the server does not offer the protocol of the request, and so has changed nothing. */
+    boolean isWrongProtocol() {
+        return sentence.equals(NOT_ETCD);
     }
 
     boolean mayHaveWritten() {

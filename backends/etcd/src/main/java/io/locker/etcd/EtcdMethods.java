@@ -15,6 +15,8 @@ import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
 import io.locker.etcd.proto.WatchRequest;
 import io.locker.etcd.proto.WatchResponse;
+import java.util.Map;
+import java.util.Objects;
 
 /** The gRPC methods of etcd that Locker calls. */
 final class EtcdMethods {
@@ -42,7 +44,21 @@ final class EtcdMethods {
                     .setType(MethodType.BIDI_STREAMING)
                     .build();
 
+    private static final Map<MethodDescriptor<?, ?>, String> GATEWAY_PATHS = Map.of(
+            RANGE, "/v3/kv/range",
+            TXN, "/v3/kv/txn",
+            GRANT, "/v3/lease/grant",
+            RENEW, "/v3/lease/keepalive",
+            REVOKE, "/v3/lease/revoke",
+            LOGIN, "/v3/auth/authenticate",
+            WATCH, "/v3/watch");
+
     private EtcdMethods() {}
+
+    /** Returns the path of a method in etcd's JSON gateway. */
+    static String gatewayPath(MethodDescriptor<?, ?> method) {
+        return Objects.requireNonNull(GATEWAY_PATHS.get(method));
+    }
 
     private static <Q extends Message, R extends Message> MethodDescriptor<Q, R> unary(
             String name, Q request, R response) {

@@ -1,5 +1,6 @@
 package io.locker.etcd;
 
+import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.locker.api.BackendUnavailableException;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A request is sent only on an established connection. So a failure to connect has certainly changed nothing, and
  * any later failure may have. An interrupt of the caller does not break a call off.
+ *
+ * <p>A member is called over gRPC. If its address answers but offers no gRPC, it is called through etcd's JSON gateway.
  */
 final class EtcdTransport implements AutoCloseable {
     /** A firewall may drop an idle connection without telling either side. */
@@ -35,6 +38,7 @@ final class EtcdTransport implements AutoCloseable {
     private final Duration connectTimeout;
     private final TimeSource time;
     private final Set<OpenWatch> watches = ConcurrentHashMap.newKeySet();
+    private final Set<URI> withoutGrpc = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<URI, Current> connections = new HashMap<>();
     private boolean closed;
@@ -58,12 +62,39 @@ final class EtcdTransport implements AutoCloseable {
     }
 
     /** Sends a request once, and waits for its response. */
-    <Q, R> R call(Target target, MethodDescriptor<Q, R> method, Q request, long deadline) throws EtcdException {
-        EtcdConnection connection = establish(target.member(), deadline);
+    <Q extends Message, R extends Message> R call(
+            Target target, MethodDescriptor<Q, R> method, Q request, long deadline) throws EtcdException {
+        EtcdConnection connection = connection(target.member());
+        try {
+            return call(connection, target, method, request, deadline);
+        } catch (EtcdException e) {
+            if (!e.isWrongProtocol() || !switchProtocol(target.member(), connection)) {
+                throw e;
+            }
+            return call(target, method, request, deadline);
+        }
+    }
+
+    /** Changes from gRPC to the gateway, and returns true; or, if the gateway has failed too, back to gRPC. */
+    private boolean switchProtocol(URI member, EtcdConnection failed) {
+        boolean toGateway = failed instanceof EtcdGrpcConnection;
+        if (toGateway) {
+            withoutGrpc.add(member);
+        } else {
+            withoutGrpc.remove(member);
+        }
+        discard(member, failed);
+        return toGateway;
+    }
+
+    private <Q extends Message, R extends Message> R call(
+            EtcdConnection connection, Target target, MethodDescriptor<Q, R> method, Q request, long deadline)
+            throws EtcdException {
+        establish(connection, deadline);
         AtomicReference<@Nullable R> response = new AtomicReference<>();
         CompletableFuture<Status> call = connection.start(method, request, target.token(), response::set);
         if (!time.await(deadline, call) && call.cancel(false)) {
-            discardSilent(target.member(), connection);
+            discard(target.member(), connection);
             throw EtcdException.ofCall(timedOut("request timed out"));
         }
         R received = response.get();
@@ -73,8 +104,7 @@ final class EtcdTransport implements AutoCloseable {
         return received;
     }
 
-    private EtcdConnection establish(URI member, long deadline) throws EtcdException {
-        EtcdConnection connection = connection(member);
+    private void establish(EtcdConnection connection, long deadline) throws EtcdException {
         CompletableFuture<Status> established = connection.established();
         long now = time.nanos();
         if (!time.await(now + Math.min(connectTimeout.toNanos(), deadline - now), established)) {
@@ -84,7 +114,6 @@ final class EtcdTransport implements AutoCloseable {
             connection.close();
             throw EtcdException.ofConnect(established.join());
         }
-        return connection;
     }
 
     private static Status timedOut(String what) {
@@ -105,8 +134,7 @@ final class EtcdTransport implements AutoCloseable {
                 current.connection().retire();
                 current = null;
             }
-            EtcdConnection connection =
-                    current == null ? EtcdConnection.open(channels.create(member)) : current.connection();
+            EtcdConnection connection = current == null ? open(member) : current.connection();
             connections.put(member, new Current(connection, now));
             return connection;
         } finally {
@@ -114,8 +142,14 @@ final class EtcdTransport implements AutoCloseable {
         }
     }
 
+    private EtcdConnection open(URI member) {
+        return withoutGrpc.contains(member)
+                ? EtcdGatewayConnection.open(member, channels.sockets(member))
+                : EtcdGrpcConnection.open(channels.create(member));
+    }
+
     /** The other requests on the connection keep their own deadlines. A watch has none, so it starts again. */
-    private void discardSilent(URI member, EtcdConnection connection) {
+    private void discard(URI member, EtcdConnection connection) {
         connection.retire();
         watches.stream()
                 .filter(open -> open.member().equals(member))

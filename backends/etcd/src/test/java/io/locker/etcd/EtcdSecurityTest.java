@@ -68,6 +68,21 @@ final class EtcdSecurityTest {
     }
 
     @Test
+    void aUserLogsInThroughTheGateway() throws Exception {
+        try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"));
+                Http1OnlyProxy proxy = new Http1OnlyProxy(server.port())) {
+            enableAuthentication(server);
+            String address = as("app", proxy.address());
+
+            EtcdTestStore.takeTurns(address);
+
+            EtcdTestStore.assertNotPermitted(proxy.address(), "asks for a login");
+            EtcdTestStore.assertNotPermitted(address.replace("%40", ""), "the password is wrong");
+            EtcdTestStore.assertNotPermitted(address + "/elsewhere", "needs a role");
+        }
+    }
+
+    @Test
     void aClientLogsInAgainWhenItsTokenIsNoLongerValid() {
         try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"))) {
             enableAuthentication(server);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
@@ -129,7 +130,7 @@ final class EtcdTestStore implements StoreSubject {
     }
 
     /** Calls etcd directly. */
-    <Q, R> R call(MethodDescriptor<Q, R> method, Q request) {
+    <Q extends Message, R extends Message> R call(MethodDescriptor<Q, R> method, Q request) {
         if (console == null) {
             console = EtcdClient.connect(EtcdAddress.of(BackendUri.parse(url)), Await.SOON, TimeSource.system());
         }

@@ -1,6 +1,5 @@
 package io.locker.etcd;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,9 +15,6 @@ import io.locker.testkit.Await;
 import io.locker.testkit.server.EtcdLaunchConfig;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.TestServers;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -86,7 +82,7 @@ final class EtcdTransportTest {
     }
 
     @Test
-    void aTimeoutLeavesTheOutcomeUnknownAndTheNextRequestTakesANewConnection() throws Exception {
+    void aTimeoutLeavesTheOutcomeUnknownAndRetiresTheConnection() throws Exception {
         assertReads();
         proxy.freezeWhatIsThere();
 
@@ -105,19 +101,6 @@ final class EtcdTransportTest {
         letTimeOut(call);
 
         assertFails(call, Kind.NOT_ACCEPTED, "No member of etcd can be reached");
-    }
-
-    @Test
-    void aServerWithoutGrpcIsUnusable() throws Exception {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            server.setSoTimeout((int) Await.EVENTUALLY.toMillis());
-            Future<RangeResponse> call = startRead(server.getLocalPort(), TIMEOUT);
-            try (Socket connection = server.accept()) {
-                connection.getOutputStream().write("HTTP/1.1 400 Bad Request\r\n\r\n".getBytes(UTF_8));
-
-                assertFails(call, Kind.MEMBER_UNUSABLE, "that a proxy passes gRPC on");
-            }
-        }
     }
 
     @Test
