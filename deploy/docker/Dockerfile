@@ -2,7 +2,7 @@
 #   deploy/package && docker build -f deploy/docker/Dockerfile -t locker-server target/dist
 FROM eclipse-temurin:17-jre
 RUN useradd --system --create-home --uid 10001 locker && mkdir /data && chown locker /data
-ADD locker-*.tar.gz /opt/
+ADD locker-[0-9]*.tar.gz /opt/
 USER 10001
 VOLUME /data
 EXPOSE 7420 7421 7422

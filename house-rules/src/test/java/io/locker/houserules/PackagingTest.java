@@ -36,6 +36,7 @@ class PackagingTest {
 
     @BeforeAll
     void makePackages(@TempDir Path directory) {
+        Programs.need("zip", "zip");
         dist = directory;
         run(directory, "\"$CHECKOUT/deploy/package\" --no-build .");
     }
@@ -102,6 +103,30 @@ class PackagingTest {
         run(root, DPKG + "--purge locker");
         assertThat(root.resolve("usr")).doesNotExist();
         assertThat(root.resolve("var/lib/locker-server/log")).isDirectory();
+    }
+
+    @Test
+    void theTarballIsSmallAndHasNoJarTwiceAndNoDeadLink(@TempDir Path root) {
+        run(root, UNPACK);
+
+        assertThat(run(root, "find $DIST -size +90000000c; find opt -xtype l")).isEmpty();
+        assertThat(run(root, "find opt -type f -name '*.jar' -printf '%f\\n' | sort | uniq -d"))
+                .isEmpty();
+        assertThat(run(root, "cat opt/locker/share/doc/locker/docs/backends/etcd.md"))
+                .contains("`EtcdGuard` protects", "](../guide/credentials.md)")
+                .doesNotContain(".java)");
+    }
+
+    @Test
+    void theCommandAloneIsSmallAndSaysThatItHasNoServer(@TempDir Path root) {
+        run(root, "\"$CHECKOUT/deploy/package\" --no-build --command-only . && tar -xzf locker-command-*.tar.gz");
+
+        assertThat(run(root, "find . -size +50000000c -o -xtype l")).isEmpty();
+        assertThat(run(root, "locker/bin/locker run --at file:locks local -- printenv LOCKER_NAME"))
+                .isEqualTo("local\n");
+        assertThat(run(root, "locker/bin/locker server || echo $?"))
+                .contains("This installation has no server")
+                .endsWith("78\n");
     }
 
     @Test
