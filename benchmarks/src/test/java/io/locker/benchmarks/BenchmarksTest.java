@@ -1,10 +1,13 @@
 package io.locker.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.testkit.server.TestServers;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +49,26 @@ class BenchmarksTest {
         assertThat(BenchmarkOutput.of(temp, "topic", "--rounds=1", "--warmup=1", "--cycles=3"))
                 .contains("\"an acquire\":[")
                 .contains("\"a hand-over to another client\":[");
+    }
+
+    @Test
+    void aLibraryThatFailsIsShownOnThePageBesideTheOthers() throws Exception {
+        Path page = Files.copy(Path.of("..", "docs", "performance.md"), temp.resolve("page.md"));
+
+        assertThatThrownBy(() -> BenchmarkOutput.of(
+                        temp,
+                        "peers",
+                        "--page=" + page,
+                        "--peers=locker-redis,spring-mysql",
+                        "--mysql=mysql://root@127.0.0.1:" + TestServers.freePort() + "/absent",
+                        "--rounds=1",
+                        "--millis=100",
+                        "--warmup=1",
+                        "--warmup-of-several=1",
+                        "--patience=200"))
+                .hasMessageEndingWith("--peers=spring-mysql");
+
+        assertThat(page).content().containsPattern("\\| `redis:` \\| [1-9]").contains("| Spring on MariaDB | failed |");
     }
 
     @Test

@@ -32,11 +32,15 @@ record Comparison(ComparedLibrary ours, ComparedLibrary peer) {
                 .toList();
     }
 
-    /** Returns the comparisons of which both sides have figures. */
+    /** Returns the comparisons of which both sides have figures or have failed. */
     static List<Comparison> measuredIn(EverydayResults results) {
         return ALL.stream()
                 .filter(comparison -> results.libraries().containsAll(List.of(comparison.ours, comparison.peer)))
                 .toList();
+    }
+
+    boolean hasFailed(EverydayResults results) {
+        return results.hasFailed(ours) || results.hasFailed(peer);
     }
 
     /** Returns how many times as fast as the peer Locker is, or NaN. For turns, the shorter gap is the faster. */

@@ -1,6 +1,7 @@
 package io.locker.benchmarks.peers;
 
 import com.sun.management.ThreadMXBean;
+import io.locker.api.BackendUnavailableException;
 import io.locker.benchmarks.lab.BenchmarkedLock;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -20,6 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.logging.LogManager;
 
@@ -34,6 +36,8 @@ import java.util.logging.LogManager;
  * </ul>
  */
 final class EverydayProcess {
+    private static final int OPEN_ATTEMPTS = 4;
+
     private final Map<Network, ComparedLocks> clients = new EnumMap<>(Network.class);
     private final Map<Network, List<ComparedLocks>> clientsOfThreads = new EnumMap<>(Network.class);
     private final Map<Long, Long> allocatedByThread = new HashMap<>();
@@ -51,8 +55,8 @@ final class EverydayProcess {
             EverydayProcess process = new EverydayProcess();
             ComparedLibrary library = ComparedLibrary.valueOf(args[0]);
             Optional<Duration> lease = Optional.of(Duration.parse(args[1]));
-            process.clients.put(Network.LOOPBACK, library.open(args[2], lease));
-            process.clients.put(Network.DELAYED, library.open(args[3], lease));
+            process.clients.put(Network.LOOPBACK, open(library, args[2], lease));
+            process.clients.put(Network.DELAYED, open(library, args[3], lease));
             BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (String line = input.readLine(); line != null; line = input.readLine()) {
                 answers.println(process.answer(line.split(" ", -1)));
@@ -62,6 +66,19 @@ final class EverydayProcess {
         }
         // Some clients have threads that would keep this process alive.
         Runtime.getRuntime().halt(1);
+    }
+
+    /** Four JVMs that start at once can need longer to load their classes than a client's default timeout allows. */
+    private static ComparedLocks open(ComparedLibrary library, String address, Optional<Duration> lease)
+            throws Exception {
+        for (int attempt = 1; attempt < OPEN_ATTEMPTS; attempt++) {
+            try {
+                return library.open(address, lease);
+            } catch (BackendUnavailableException | TimeoutException e) {
+                System.err.println("The client did not open, and tries again. peer=" + library.title() + " why=" + e);
+            }
+        }
+        return library.open(address, lease);
     }
 
     private String answer(String[] words) throws Exception {

@@ -40,13 +40,28 @@ final class EverydayResults {
         entries.put(cell, new Entry(rounded, server, conditions));
     }
 
+    /** Records that a library has failed. It loses its earlier figures, which may be those of other code. */
+    void putFailure(ComparedLibrary library, String conditions) {
+        for (Workload workload : Workload.values()) {
+            for (Network network : Network.values()) {
+                put(new Cell(library, workload, network), Map.of(), "failed", conditions);
+            }
+        }
+    }
+
+    boolean hasFailed(ComparedLibrary library) {
+        return entries.entrySet().stream()
+                .anyMatch(entry -> entry.getKey().library == library
+                        && entry.getValue().figures.isEmpty());
+    }
+
     /** Returns a figure, or NaN if it was not measured. */
     double get(ComparedLibrary library, Workload workload, Network network, Figure figure) {
         Entry entry = entries.get(new Cell(library, workload, network));
         return entry == null ? Double.NaN : entry.figures.getOrDefault(figure, Double.NaN);
     }
 
-    /** Returns the libraries that have figures. */
+    /** Returns the libraries that have figures or have failed. */
     List<ComparedLibrary> libraries() {
         return entries.keySet().stream().map(Cell::library).distinct().toList();
     }
@@ -63,7 +78,7 @@ final class EverydayResults {
     /** Returns the descriptions of the servers of one run. */
     List<String> servers(String conditions) {
         return entries.values().stream()
-                .filter(entry -> entry.conditions.equals(conditions))
+                .filter(entry -> entry.conditions.equals(conditions) && !entry.figures.isEmpty())
                 .map(Entry::server)
                 .distinct()
                 .toList();

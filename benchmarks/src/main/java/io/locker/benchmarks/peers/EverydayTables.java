@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 
 /** Formats the figures of the everyday benchmark as tables in Markdown, one for each question. */
 final class EverydayTables {
+    static final String NOT_MEASURED = "Not measured yet.";
+    static final String FAILED = "failed";
+
     private static final String UNKNOWN = "-";
     private static final List<Workload> NEW_NAMES = List.of(Workload.NEW_NAMES_1, Workload.NEW_NAMES_16);
 
@@ -45,7 +48,7 @@ final class EverydayTables {
                     row.add(Comparison.peerWins(speedup) ? "**" + text + "**" : text);
                 }
             }
-            rows.add(row);
+            rows.add(comparison.hasFailed(results) ? failed(row) : row);
         }
         return table(head("Locker / peer", "new names, 1 thread", "16 threads", "turns"), rows);
     }
@@ -95,17 +98,19 @@ final class EverydayTables {
         List<List<String>> rows = new ArrayList<>();
         results.runs()
                 .forEach((conditions, libraries) -> rows.add(
-                        List.of(titles(libraries), String.join(", ", results.servers(conditions)), conditions)));
+                        List.of(titles(libraries), String.join("; ", results.servers(conditions)), conditions)));
         List<ComparedLibrary> missing = new ArrayList<>(Comparison.libraries());
         missing.removeAll(results.libraries());
-        if (!missing.isEmpty()) {
+        if (!missing.isEmpty() && !rows.isEmpty()) {
             rows.add(List.of(titles(missing), UNKNOWN, "not measured"));
         }
         return table(List.of("Rows", "Servers", "Run"), rows);
     }
 
-    private static String titles(List<ComparedLibrary> libraries) {
-        return libraries.stream().map(library -> "`" + library.title() + "`").collect(Collectors.joining(", "));
+    private String titles(List<ComparedLibrary> libraries) {
+        return libraries.stream()
+                .map(library -> "`" + library.title() + "`" + (results.hasFailed(library) ? " (" + FAILED + ")" : ""))
+                .collect(Collectors.joining(", "));
     }
 
     /** Repeats the columns for each network. */
@@ -122,13 +127,22 @@ final class EverydayTables {
         return table(
                 head,
                 results.libraries().stream()
-                        .map(library -> Stream.concat(Stream.of(library.label()), cells.apply(library))
-                                .toList())
+                        .map(library -> {
+                            List<String> row = Stream.concat(Stream.of(library.label()), cells.apply(library))
+                                    .toList();
+                            return results.hasFailed(library) ? failed(row) : row;
+                        })
                         .toList());
     }
 
+    /** Keeps only the label of a row. */
+    private static List<String> failed(List<String> row) {
+        return Stream.concat(Stream.of(row.get(0)), row.stream().skip(1).map(cell -> FAILED))
+                .toList();
+    }
+
     private static String table(List<String> head, List<List<String>> rows) {
-        return rows.isEmpty() ? "Not measured." : Report.markdown(head, rows);
+        return rows.isEmpty() ? NOT_MEASURED : Report.markdown(head, rows);
     }
 
     private static String format(String pattern, double figure) {

@@ -32,7 +32,7 @@ final class EverydayTrial implements Trial {
     private final EverydaySchedule schedule;
     private final Settings settings;
     private final Optional<PerformancePage> page;
-    private final List<String> failed = new ArrayList<>();
+    private final List<ComparedLibrary> failed = new ArrayList<>();
 
     EverydayTrial(
             List<ComparedLibrary> libraries,
@@ -54,26 +54,36 @@ final class EverydayTrial implements Trial {
         report.note(conditions);
         Map<Store, List<ComparedLibrary>> groups = libraries.stream()
                 .collect(Collectors.groupingBy(EverydayTrial::group, TreeMap::new, Collectors.toList()));
+        int unmeasured = libraries.size();
         for (List<ComparedLibrary> group : groups.values()) {
+            long now = System.nanoTime();
+            Duration share = schedule.share(Duration.ofNanos(now - begin), group.size(), unmeasured);
+            unmeasured -= group.size();
             try (Servers servers = new Servers(settings)) {
-                new Group(servers, report).measure(group).forEach((cell, rounds) -> {
+                new Group(servers, report).measure(group, now + share.toNanos()).forEach((cell, rounds) -> {
                     Map<Figure, Double> figures = Round.summarize(rounds);
-                    results.put(cell, figures, servers.describe(cell.library().store()), conditions);
+                    String server = servers.describe(cell.library().store()) + ", " + rounds.size()
+                            + (rounds.size() == 1 ? " round" : " rounds");
+                    results.put(cell, figures, server, conditions);
                     report.keep(cell.toString(), figures);
                 });
             }
+            failed.forEach(library -> results.putFailure(library, conditions));
             if (page.isPresent()) {
                 page.get().write(results);
             }
             report.note("Finished after "
-                    + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s: "
-                    + group.stream().map(ComparedLibrary::title).collect(Collectors.joining(",")));
+                    + Duration.ofNanos(System.nanoTime() - begin).toSeconds() + " s: " + titles(group));
         }
         new EverydayTables(results).all().values().forEach(table -> report.print("\n" + table));
         if (!failed.isEmpty()) {
             throw new IllegalStateException(
-                    "Some libraries were not measured. Repeat them alone. --peers=" + String.join(",", failed));
+                    "Some libraries have failed. Repeat them with this setting. --peers=" + titles(failed));
         }
+    }
+
+    private static String titles(List<ComparedLibrary> libraries) {
+        return libraries.stream().map(ComparedLibrary::title).collect(Collectors.joining(","));
     }
 
     /** Locker's server is compared with Curator. */
@@ -97,7 +107,9 @@ final class EverydayTrial implements Trial {
             this.report = report;
         }
 
-        Map<Cell, List<Round>> measure(List<ComparedLibrary> members) throws IOException, InterruptedException {
+        /** Runs at least one round, and no further one that would probably end after the deadline. */
+        Map<Cell, List<Round>> measure(List<ComparedLibrary> members, long deadline)
+                throws IOException, InterruptedException {
             try {
                 for (ComparedLibrary library : members) {
                     attempt(library, () -> {
@@ -107,10 +119,15 @@ final class EverydayTrial implements Trial {
                     });
                 }
                 for (int round = 0; round < schedule.rounds(); round++) {
+                    long begin = System.nanoTime();
                     for (Workload workload : Workload.values()) {
                         for (Network network : Network.values()) {
                             measureRound(workload, network, round);
                         }
+                    }
+                    long end = System.nanoTime();
+                    if (end - begin > deadline - end) {
+                        break;
                     }
                 }
                 return rounds;
@@ -141,7 +158,7 @@ final class EverydayTrial implements Trial {
                 step.run();
             } catch (IOException | RuntimeException | AssertionError e) {
                 report.note("A library has failed, and the others go on. peer=" + library.title() + " why=" + e);
-                failed.add(library.title());
+                failed.add(library);
                 rounds.keySet().removeIf(cell -> cell.library() == library);
                 EverydayClients clients = running.remove(library);
                 if (clients != null) {

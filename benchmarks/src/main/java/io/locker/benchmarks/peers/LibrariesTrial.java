@@ -23,8 +23,8 @@ import java.util.logging.LogManager;
 /**
  * Locker beside the locks of other libraries, on the same servers and in the same run.
  *
- * <p>The part {@code everyday} is an {@link EverydayTrial}. In the part {@code contests}, each turn of each contestant
- * is made by new processes. Who begins changes from round to round.
+ * <p>The part {@code everyday} is an {@link EverydayTrial}. In the part {@code contests}, each library gets new
+ * processes for each round, and another library begins each round.
  */
 public final class LibrariesTrial implements Trial {
     private static final String EVERYDAY = "everyday";
@@ -60,7 +60,7 @@ public final class LibrariesTrial implements Trial {
         shapes = Arrays.stream(settings.text("shapes", "1x1,1x16x16,1x16,4x4").split(",", -1))
                 .map(ContentionShape::parse)
                 .toList();
-        rounds = settings.number("rounds", 3);
+        rounds = settings.number("rounds", parts.equals(List.of(EVERYDAY)) ? 5 : 3);
         warmup = Duration.ofSeconds(settings.number("warmup", 12));
         warmupOfSeveral = Duration.ofSeconds(settings.number("warmup-of-several", 12));
         time = Duration.ofSeconds(settings.number("seconds", 4));
@@ -83,16 +83,17 @@ public final class LibrariesTrial implements Trial {
     }
 
     private EverydayTrial readEveryday(List<ComparedLibrary> libraries) {
-        int millis = settings.number("millis", 1_000);
+        int millis = settings.number("millis", 500);
         Duration round = settings.hasAny("seconds") && !settings.hasAny("millis") ? time : Duration.ofMillis(millis);
         Duration patience = Duration.ofSeconds(settings.number("patience", 40));
+        Duration limit = Duration.ofMinutes(settings.number("minutes", 12));
         String page = settings.text("page", "");
         if (!page.isEmpty() && !parts.contains(EVERYDAY)) {
             throw new IllegalArgumentException("Only the part everyday writes a page. parts=" + parts);
         }
         return new EverydayTrial(
                 libraries,
-                new EverydaySchedule(rounds, round, warmup, warmupOfSeveral, lease, patience),
+                new EverydaySchedule(rounds, round, warmup, warmupOfSeveral, lease, patience, limit),
                 settings,
                 page.isEmpty() ? Optional.empty() : Optional.of(PerformancePage.open(Path.of(page))));
     }

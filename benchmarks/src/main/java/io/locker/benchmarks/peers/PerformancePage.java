@@ -51,6 +51,7 @@ final class PerformancePage {
         return earlierResults;
     }
 
+    /** Replaces the tables, the plot and the file of figures. */
     void write(EverydayResults results) throws IOException {
         Files.write(sibling(".tsv"), results.toLines());
         Files.writeString(sibling(".svg"), SpeedupPlot.svg(results));
@@ -61,7 +62,10 @@ final class PerformancePage {
         Map<String, String> parts = new EverydayTables(results).all();
         parts.put(
                 "plot",
-                "![Bars for the ratios in the next table.](" + sibling(".svg").getFileName() + ")");
+                Comparison.measuredIn(results).isEmpty()
+                        ? EverydayTables.NOT_MEASURED
+                        : "![Bars for the ratios in the next table.]("
+                                + sibling(".svg").getFileName() + ")");
         StringBuilder text = new StringBuilder(Files.readString(page));
         parts.forEach((name, part) -> {
             String marker = BEGIN + name + " -->";

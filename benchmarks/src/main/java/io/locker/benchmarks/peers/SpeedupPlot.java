@@ -88,6 +88,9 @@ final class SpeedupPlot {
     private void bars(Workload workload, int axis) {
         for (int row = 0; row < comparisons.size(); row++) {
             int y = TOP + row * ROW + 5;
+            if (comparisons.get(row).hasFailed(results)) {
+                text("small", "start", axis + 5, y + 18, EverydayTables.FAILED);
+            }
             bar(comparisons.get(row).speedup(results, workload, Network.LOOPBACK), "", axis, y);
             bar(comparisons.get(row).speedup(results, workload, Network.DELAYED), " delayed", axis, y + BAR + 2);
         }

@@ -237,8 +237,10 @@ public final class TestServer implements AutoCloseable {
     public List<Long> pids() {
         lock.lock();
         try {
-            return Stream.ofNullable(process)
-                    .flatMap(main -> Stream.concat(Stream.of(main.toHandle()), main.descendants()))
+            if (process == null) {
+                return List.of();
+            }
+            return Stream.concat(Stream.of(process.toHandle()), process.descendants())
                     .map(ProcessHandle::pid)
                     .toList();
         } finally {
