@@ -74,6 +74,10 @@
       <groupId>io.locker</groupId>
       <artifactId>locker-etcd</artifactId>
     </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
     <!-- The command says itself what went wrong. -->
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -129,27 +133,9 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <executions>
           <!--
-            What cannot pass the gates is compiled apart and before the rest: picocli's two sources, because the class
-            files of its jar are of Java 5 and are refused by class data sharing; and the one class that names
-            sun.misc.Signal, because javac's warning about that name cannot be switched off.
+            The one class that names sun.misc.Signal is compiled apart and before the rest, because javac's warning
+            about that name cannot be switched off.
           -->
-          <execution>
-            <id>picocli</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.build.directory}/picocli</root>
-              </compileSourceRoots>
-              <compilerArgs combine.self="override" />
-              <compilerId>javac</compilerId>
-              <proc>none</proc>
-              <showWarnings>false</showWarnings>
-              <failOnWarning>false</failOnWarning>
-            </configuration>
-          </execution>
           <execution>
             <id>signals</id>
             <phase>process-sources</phase>
@@ -186,7 +172,7 @@
               <mainClass>io.locker.cli.Main</mainClass>
             </manifest>
             <manifestEntries>
-              <Class-Path>lib/locker-core-${project.version}.jar lib/locker-jdbc-${project.version}.jar lib/locker-guards-${project.version}.jar lib/locker-ui-${project.version}.jar lib/locker-kafka-${project.version}.jar lib/locker-nis-${project.version}.jar lib/locker-rabbitmq-${project.version}.jar lib/locker-zookeeper-${project.version}.jar lib/locker-etcd-${project.version}.jar lib/locker-redis-${project.version}.jar lib/locker-remote-${project.version}.jar lib/sqlite-jdbc-${sqlite.version}.jar lib/postgresql-${pgjdbc.version}.jar</Class-Path>
+              <Class-Path>lib/locker-core-${project.version}.jar lib/locker-jdbc-${project.version}.jar lib/locker-guards-${project.version}.jar lib/locker-ui-${project.version}.jar lib/locker-kafka-${project.version}.jar lib/locker-nis-${project.version}.jar lib/locker-rabbitmq-${project.version}.jar lib/locker-zookeeper-${project.version}.jar lib/locker-etcd-${project.version}.jar lib/locker-redis-${project.version}.jar lib/locker-remote-${project.version}.jar lib/sqlite-jdbc-${sqlite.version}.jar lib/postgresql-${pgjdbc.version}.jar lib/picocli-${picocli.version}.jar</Class-Path>
               <!-- SQLite's library is loaded without a warning on Java 24 and later. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>
@@ -197,25 +183,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <execution>
-            <id>picocli-sources</id>
-            <phase>generate-sources</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>info.picocli</groupId>
-                  <artifactId>picocli</artifactId>
-                  <version>${picocli.version}</version>
-                  <classifier>sources</classifier>
-                  <includes>picocli/CommandLine.java,picocli/AutoComplete.java</includes>
-                  <outputDirectory>${project.build.directory}/picocli</outputDirectory>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
           <!--
             What only one kind of place needs lies in a directory of its own, and the launcher adds it when an address asks
             for it: Java opens every jar of its class path at the first class that it does not find.

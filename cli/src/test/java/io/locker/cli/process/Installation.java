@@ -30,6 +30,7 @@ final class Installation {
     private static final List<String> FOR_ALL = List.of(
             "sqlite-jdbc",
             "/org/postgresql/",
+            "/info/picocli/",
             "locker-core",
             "locker-guards",
             "locker-jdbc",
