@@ -40,15 +40,11 @@ final class ClassCacheTrainingCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException, IOException {
         keepSqlite();
-        if (kind.equals("redis")) {
-            try (FakeRedisForClassCache redis = new FakeRedisForClassCache()) {
-                trainAt(redis.address());
-            }
-        } else if (kind.equals("kafka") || kind.equals("rabbitmq")) {
+        if (kind.equals("kafka") || kind.equals("rabbitmq")) {
             openInVain(kind + "://127.0.0.1:1");
             // What runs on a log does so in memory too.
             trainAt("memory-log:training");
-        } else if (kind.equals("zookeeper") || kind.equals("etcd") || kind.equals("mysql")) {
+        } else if (List.of("redis", "zookeeper", "etcd", "mysql").contains(kind)) {
             try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 openInVain(kind + "://" + new HostPort(silent.getInetAddress().getHostAddress(), silent.getLocalPort())
                         + (kind.equals("mysql") ? "/training" : ""));
