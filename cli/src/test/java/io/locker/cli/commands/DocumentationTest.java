@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** {@code docs/cli.md} says what the program does. */
 final class DocumentationTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final Pattern OPTION_ROW = Pattern.compile("(?m)^\\|`(--[a-z-]+)(?: ([A-Z/]+))?`\\|");
+    private static final Pattern OPTION_ROW = Pattern.compile("(?m)^\\|`(--[a-z-]+)(?: ([A-Z/:\\[\\]]+))?`\\|");
     private static final Pattern CODE_ROW = Pattern.compile("(?m)^\\|(\\d+)\\|");
     private static final Pattern VARIABLE = Pattern.compile("\\bLOCKER_[A-Z_]+\\b");
 

@@ -24,8 +24,10 @@ final class LockReader {
     static final int BATCH = 250;
     static final int MAX_PAGES_PER_ROUND = 20;
 
-    /** This many fit into the heap of the command. Contended locks and dead holders may exceed it by a quarter. */
-    static final int MAX_LOCKS = 120_000;
+    private static final int MIN_BATCH = 10;
+
+    /** Some backends need a round trip for each lock. Batches shrink to this time, or they would look like outages. */
+    private static final long BATCH_NANOS = Duration.ofSeconds(1).toNanos();
 
     /** A round starts no further page after this time, so a slow backend gets fewer requests. */
     private static final long ROUND_NANOS = Duration.ofMillis(400).toNanos();
@@ -43,6 +45,7 @@ final class LockReader {
     private Set<LockName> wanted = Set.of();
     private @Nullable Pass pass;
     private @Nullable Pass lastPass;
+    private int batch = BATCH;
     private boolean complete;
     private boolean failing;
     private OptionalLong readAt = OptionalLong.empty();
@@ -104,12 +107,13 @@ final class LockReader {
         Pass current = pass == null ? new Pass() : pass;
         pass = current;
         busySince = OptionalLong.of(time.nanos());
-        List<LockName> names = source.names(current.after, BATCH);
+        int limit = batch;
+        List<LockName> names = source.names(current.after, limit);
         read(names);
         readAt = OptionalLong.of(time.nanos());
         current.read += names.size();
-        if (names.size() == BATCH) {
-            current.after = names.get(BATCH - 1).value();
+        if (names.size() == limit) {
+            current.after = names.get(limit - 1).value();
             return true;
         }
         for (LockName gone : current.unseen) {
@@ -136,7 +140,7 @@ final class LockReader {
         return Stream.concat(wanted.stream(), contended)
                 .filter(name -> !readInRound.contains(name))
                 .distinct()
-                .limit(BATCH)
+                .limit(batch)
                 .toList();
     }
 
@@ -144,9 +148,14 @@ final class LockReader {
         if (names.isEmpty()) {
             return;
         }
-        busySince = OptionalLong.of(time.nanos());
+        long start = time.nanos();
+        busySince = OptionalLong.of(start);
         List<LockStatus> statuses = source.statusOf(names);
         readAt = OptionalLong.of(time.nanos());
+        long fitting = names.size() * BATCH_NANOS / Math.max(1, readAt.getAsLong() - start);
+        if (fitting < names.size() || fitting > batch) {
+            batch = (int) Math.max(MIN_BATCH, Math.min(BATCH, fitting));
+        }
         LockTracker tracker = new LockTracker(readAt.getAsLong(), source.hasClock());
         for (LockStatus status : statuses) {
             ObservedLock previous = previous(status.info().name());

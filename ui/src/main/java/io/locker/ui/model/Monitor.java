@@ -21,14 +21,20 @@ import org.jspecify.annotations.Nullable;
  * rounds of bounded size, from the first look until ten seconds after the last one. Thread-safe.
  */
 public final class Monitor implements AutoCloseable {
+    /** The default time between the starts of two rounds. */
+    public static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    /** The default capacity, which fits into the heap of the command. */
+    public static final int MAX_LOCKS = 120_000;
+
     static final Duration IDLE = Duration.ofSeconds(10);
-    private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration STALLED = Duration.ofSeconds(3);
     private static final int MAX_WATCHED = 50;
 
     private final LockSource source;
     private final Duration interval;
     private final TimeSource time;
+    private final int capacity;
     private final Timeline timeline;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
@@ -45,6 +51,15 @@ public final class Monitor implements AutoCloseable {
 
     /** Creates a monitor with another time between the starts of two rounds. No I/O. */
     public Monitor(LockSource source, Duration interval, TimeSource time) {
+        this(source, interval, time, MAX_LOCKS);
+    }
+
+    /**
+     * Creates a monitor with another capacity: the number of locks that it keeps. Contended locks and those with dead
+     * holders may exceed it by a quarter. No I/O.
+     */
+    public Monitor(LockSource source, Duration interval, TimeSource time, int capacity) {
+        this.capacity = capacity;
         this.source = source;
         this.interval = interval;
         this.time = time;
@@ -58,7 +73,7 @@ public final class Monitor implements AutoCloseable {
      */
     public static View readOnce(LockSource source) {
         TimeSource time = TimeSource.system();
-        LockReader reader = new LockReader(source, new Timeline(time), time, LockReader.MAX_LOCKS);
+        LockReader reader = new LockReader(source, new Timeline(time), time, MAX_LOCKS);
         Snapshot snapshot;
         do {
             snapshot = successful(reader.round(Set.of()));
@@ -132,7 +147,7 @@ public final class Monitor implements AutoCloseable {
     }
 
     private void start() {
-        LockReader started = new LockReader(source, timeline, time, LockReader.MAX_LOCKS);
+        LockReader started = new LockReader(source, timeline, time, capacity);
         reader = started;
         timeline.add(Event.Kind.STARTED, null, null);
         DaemonThreads.start("locker-monitor", () -> run(started));

@@ -36,17 +36,24 @@ public final class UiServer implements AutoCloseable {
     private final UiApi api;
     private final LockSource source;
     private final InetSocketAddress listen;
-    private final boolean allowBreak;
+    private final Access access;
     private final String token;
     private final HttpServer server;
     private final ExecutorService workers = Executors.newFixedThreadPool(THREADS, DaemonThreads.factory("locker-ui"));
 
-    private UiServer(Monitor monitor, @Nullable ClusterMonitor cluster, InetSocketAddress listen, boolean allowBreak)
+    /** What the token is needed for. */
+    record Access(boolean allowBreak, boolean readsNeedToken) {
+        static Access of(InetSocketAddress listen, boolean allowBreak) {
+            return new Access(allowBreak, !listen.getAddress().isLoopbackAddress());
+        }
+    }
+
+    UiServer(Monitor monitor, @Nullable ClusterMonitor cluster, InetSocketAddress listen, Access access)
             throws IOException {
         api = new UiApi(monitor, cluster);
         source = monitor.source();
         this.listen = listen;
-        this.allowBreak = allowBreak;
+        this.access = access;
         byte[] secret = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(secret);
         token = HexFormat.of().formatHex(secret);
@@ -62,11 +69,14 @@ public final class UiServer implements AutoCloseable {
     public static UiServer start(
             Monitor monitor, @Nullable ClusterMonitor cluster, InetSocketAddress listen, boolean allowBreak)
             throws IOException {
-        UiServer ui = new UiServer(monitor, cluster, listen, allowBreak);
-        ui.server.setExecutor(ui.workers);
-        ui.server.createContext("/", ui::handle);
-        ui.server.start();
-        return ui;
+        return new UiServer(monitor, cluster, listen, Access.of(listen, allowBreak)).serve();
+    }
+
+    UiServer serve() {
+        server.setExecutor(workers);
+        server.createContext("/", this::handle);
+        server.start();
+        return this;
     }
 
     /** Returns the address of the page. */
@@ -79,16 +89,12 @@ public final class UiServer implements AutoCloseable {
 
     /** Returns the address of the page, with the token in its fragment if the token is of use. */
     public URI loginUrl() {
-        return allowBreak || readsNeedToken() ? URI.create(url() + "#token=" + token) : url();
+        return access.allowBreak() || access.readsNeedToken() ? URI.create(url() + "#token=" + token) : url();
     }
 
     /** Returns the token. */
     public String token() {
         return token;
-    }
-
-    private boolean readsNeedToken() {
-        return !listen.getAddress().isLoopbackAddress();
     }
 
     private void handle(HttpExchange exchange) throws IOException {
@@ -140,11 +146,11 @@ public final class UiServer implements AutoCloseable {
             return UiResponse.error(403, "forbidden", "A page of another site may not use this one.");
         }
         String authorization = headers.getFirst("Authorization");
-        if (authorization == null ? readsNeedToken() : !isToken(authorization)) {
+        if (authorization == null ? access.readsNeedToken() : !isToken(authorization)) {
             return UiResponse.error(401, "login-required", "Log in with the token that locker ui printed at start-up.");
         }
         Viewer.Breaking ifAllowed = authorization == null ? Viewer.Breaking.LOGIN : Viewer.Breaking.ON;
-        return api.answer(request, new Operator(allowBreak ? ifAllowed : Viewer.Breaking.OFF, source));
+        return api.answer(request, new Operator(access.allowBreak() ? ifAllowed : Viewer.Breaking.OFF, source));
     }
 
     private boolean isToken(String authorization) {

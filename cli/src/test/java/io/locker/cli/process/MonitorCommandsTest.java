@@ -1,0 +1,94 @@
+package io.locker.cli.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.Hold;
+import io.locker.testkit.Await;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code locker top} and {@code locker ui} as processes. */
+@Tag("one-java")
+final class MonitorCommandsTest extends CommandTest {
+
+    @Test
+    void nestedRunsThatDeadlockAreShownAsACycle() throws IOException {
+        TestProcess first = nested("a", "b");
+        TestProcess second = nested("b", "a");
+        first.awaitOut("held");
+        second.awaitOut("held");
+        Files.createFile(file("go"));
+        try (Locker observer = Locker.open(at(), LockerOptions.defaults().withRequestTimeout(Await.SOON))) {
+            Await.until(
+                    FILLS_CACHE,
+                    "both inner runs wait",
+                    () -> Stream.of("a", "b")
+                            .noneMatch(name ->
+                                    observer.lock(name).inspect().waiters().isEmpty()));
+        }
+
+        TestProcess top = locker("top");
+
+        assertThat(top.exitCode()).as(top::err).isZero();
+        assertThat(top.out())
+                .contains("CYCLE, likely a deadlock", "[cycle]")
+                .containsPattern("waits for a, held by .*pid " + first.pid())
+                .containsPattern("waits for b, held by .*pid " + second.pid())
+                .doesNotContain("\u001b");
+    }
+
+    private TestProcess nested(String outer, String inner) {
+        String self = String.join(" ", Installation.shared().command());
+        return run(
+                outer,
+                "--",
+                "sh",
+                "-c",
+                "echo held; until [ -e go ]; do sleep 0.1; done; " + self + " run " + inner + " -- true");
+    }
+
+    @Test
+    void thePageIsServedReadOnlyOnLoopback() throws Exception {
+        try (Locker client = Locker.open(at(), LockerOptions.defaults().withRequestTimeout(Await.SOON))) {
+            Hold unused = client.lock("orders/42").acquire();
+
+            String url = locker("ui", "--listen", "0").awaitOut("/\n").out().strip();
+
+            assertThat(url).matches("http://127\\.0\\.0\\.1:[0-9]+/");
+            Await.until(
+                    FILLS_CACHE,
+                    "the page lists the lock",
+                    () -> get(url + "api/locks").contains("orders/42"));
+            assertThat(get(url + "api/status")).contains("\"breaking\":\"off\"");
+            assertThat(get(url + "icon.svg")).contains("<svg");
+        }
+    }
+
+    private static String get(String url) {
+        try (var body = URI.create(url).toURL().openStream()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void mistakesAreRefusedAndCreateNoStore() {
+        assertThat(locker("ui", "--listen", "70000").exitCode()).isEqualTo(64);
+        assertThat(locker("top", "--limit", "0").exitCode()).isEqualTo(64);
+
+        TestProcess top = locker("top", "--at", "file:" + file("mistyped"));
+        assertThat(top.exitCode()).isEqualTo(69);
+        assertThat(top.err()).contains("No lock store exists at this path");
+        assertThat(file("mistyped")).doesNotExist();
+    }
+}

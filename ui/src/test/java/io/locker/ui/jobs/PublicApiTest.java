@@ -1,0 +1,26 @@
+package io.locker.ui.jobs;
+
+import io.locker.api.FencingToken;
+import io.locker.api.LockName;
+import io.locker.testkit.compatibility.ApiContract;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Checks {@code api.txt}. The module offers no Java types to programs; it is published because the server needs it. The
+ * listing has the formats that it reads from the backend, which all versions share.
+ */
+class PublicApiTest extends ApiContract {
+
+    @Override
+    protected List<String> otherLines() {
+        LockName job = new LockName("JOB");
+        JobRun.Timing timing = new JobRun.Timing(Instant.ofEpochMilli(1), Duration.ofMillis(2), Duration.ofMillis(3));
+        JobHistory history = new JobHistory(job, List.of(new JobRun("HOLDER", new FencingToken(5), 4, timing)));
+        return List.of(
+                "lock of a job history: " + JobHistory.lockOf(job),
+                "value of a job history: " + history.encode().replace("\n", "\\n"),
+                "purpose of a nested run: " + new RunPurpose("TEXT", "SESSION").encode());
+    }
+}
