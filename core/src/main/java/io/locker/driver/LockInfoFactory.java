@@ -52,7 +52,7 @@ public final class LockInfoFactory {
     /**
      * A lock whose holders stand in one view and whose waiters in another, at a time of the backend in microseconds.
      */
-    static LockInfo of(LockView written, LockView coming, long now) {
+    public static LockInfo of(LockView written, LockView coming, long now) {
         return of(new Views(written, coming, now), grant -> true);
     }
 

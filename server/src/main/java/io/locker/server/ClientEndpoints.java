@@ -42,8 +42,8 @@ final class ClientEndpoints implements AutoCloseable {
                     metrics::text,
                     TimeSource.system(),
                     config.self().grpcPort());
-            ClientEndpoints fronts =
-                    new ClientEndpoints(grpc, HttpEndpoint.start(http(config, nodes, protection, limits), node));
+            ClientEndpoints fronts = new ClientEndpoints(
+                    grpc, HttpEndpoint.start(http(config, nodes, protection, limits), node, protection.ui(config)));
             opened = true;
             return fronts;
         } finally {

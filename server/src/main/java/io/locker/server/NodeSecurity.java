@@ -4,6 +4,7 @@ import io.locker.server.access.AccessControl;
 import io.locker.server.access.Audit;
 import io.locker.server.access.ClientAuthenticator;
 import io.locker.server.engine.ConnectionAcceptor;
+import io.locker.server.http.UiSettings;
 import io.locker.server.http.request.AllowedHosts;
 import io.locker.server.tls.ListenRules;
 import io.locker.server.tls.ReloadingTls;
@@ -99,6 +100,12 @@ final class NodeSecurity implements AutoCloseable {
         names.add(config.listen());
         config.cluster().nodes().forEach(node -> names.add(node.host()));
         return AllowedHosts.of(names, !ListenRules.isLoopback(config.listen()));
+    }
+
+    /** Returns the settings of the web page. */
+    UiSettings ui(ServerConfig config) {
+        String scheme = clients.isPresent() ? "lockers://" : "locker://";
+        return new UiSettings(security.exposure().ui(), scheme + config.self().grpc());
     }
 
     /** Looks at no file any more, and closes the record. */

@@ -1,6 +1,7 @@
 package io.locker.server;
 
 import io.locker.server.access.AccessFiles;
+import io.locker.server.http.UiSettings;
 import io.locker.server.tls.ListenRules;
 import io.locker.server.tls.ListenRules.Audience;
 import io.locker.server.tls.ListenRules.Listener;
@@ -33,16 +34,28 @@ public record SecurityConfig(
      *
      * @param insecure whether it may listen beyond this machine without protection
      * @param httpHosts further names under which it is served by HTTP where everybody may do everything
+     * @param ui whether it serves the web page, and what viewers can do there
      */
-    public record Exposure(boolean insecure, Set<String> httpHosts) {
+    public record Exposure(boolean insecure, Set<String> httpHosts, UiSettings.Mode ui) {
         /**
          * Copies the names.
          *
          * @param insecure whether it may listen beyond this machine without protection
          * @param httpHosts further names under which it is served by HTTP
+         * @param ui whether it serves the web page
          */
         public Exposure {
             httpHosts = Set.copyOf(httpHosts);
+        }
+
+        /**
+         * Describes a node without the web page.
+         *
+         * @param insecure whether it may listen beyond this machine without protection
+         * @param httpHosts further names under which it is served by HTTP
+         */
+        public Exposure(boolean insecure, Set<String> httpHosts) {
+            this(insecure, httpHosts, UiSettings.Mode.OFF);
         }
     }
 

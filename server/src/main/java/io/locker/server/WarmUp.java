@@ -5,6 +5,7 @@ import io.locker.internal.DaemonThreads;
 import io.locker.server.access.Administrator;
 import io.locker.server.access.ClientAuthenticator;
 import io.locker.server.access.Credentials;
+import io.locker.server.access.UserRights;
 import io.locker.server.engine.ConnectionAcceptor;
 import io.locker.server.engine.EngineSettings;
 import io.locker.server.engine.ServerEngine;
@@ -96,6 +97,11 @@ public final class WarmUp {
                 throw refusal();
             }
             return engine;
+        }
+
+        @Override
+        public Optional<UserRights> rightsOf(Credentials credentials) {
+            throw refusal();
         }
 
         @Override

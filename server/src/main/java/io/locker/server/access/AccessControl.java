@@ -97,6 +97,12 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
     }
 
     @Override
+    public Optional<UserRights> rightsOf(Credentials credentials) {
+        Principal user = known(credentials);
+        return Optional.of(new UserRights(user, policy.value().rules().of(user)));
+    }
+
+    @Override
     public Administrator requireAdministrator(Credentials credentials) {
         AdmittedUser entrant = new AdmittedUser(credentials, known(credentials));
         if (!entrant.rights().mayAnywhere(Permission.ADMINISTER)) {

@@ -33,6 +33,11 @@ final class AllowAllAuthenticator implements ClientAuthenticator {
     }
 
     @Override
+    public Optional<UserRights> rightsOf(Credentials credentials) {
+        return Optional.empty();
+    }
+
+    @Override
     public Administrator requireAdministrator(Credentials credentials) {
         return new Administrator("", audit);
     }

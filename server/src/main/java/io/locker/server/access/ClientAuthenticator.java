@@ -2,6 +2,7 @@ package io.locker.server.access;
 
 import io.locker.api.NotPermittedException;
 import io.locker.server.engine.ConnectionAcceptor;
+import java.util.Optional;
 
 /** Authenticates clients on behalf of a transport. */
 public interface ClientAuthenticator {
@@ -26,6 +27,15 @@ public interface ClientAuthenticator {
      * @throws NotPermittedException if the user has no permissions at all
      */
     ConnectionAcceptor admit(Credentials credentials);
+
+    /**
+     * Returns a client's current rights, for a transport that filters data which several users share.
+     *
+     * @param credentials the client's credentials
+     * @return the rights; empty if the server has no access rules
+     * @throws NotAuthenticatedException if the credentials identify no user
+     */
+    Optional<UserRights> rightsOf(Credentials credentials);
 
     /**
      * Checks that a client may administer the server.

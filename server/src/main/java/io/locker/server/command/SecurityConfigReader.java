@@ -2,6 +2,7 @@ package io.locker.server.command;
 
 import io.locker.server.SecurityConfig;
 import io.locker.server.access.AccessFiles;
+import io.locker.server.http.UiSettings;
 import io.locker.server.tls.ClientAuth;
 import io.locker.server.tls.TlsFiles;
 import java.nio.file.Path;
@@ -28,8 +29,22 @@ final class SecurityConfigReader {
         if (access.isEmpty() && tokens.isPresent()) {
             throw settings.refuse(Setting.ACCESS_TOKENS, "The setting requires access-rules.");
         }
-        SecurityConfig.Exposure exposure = new SecurityConfig.Exposure(settings.isOn(Setting.INSECURE), httpHosts());
+        SecurityConfig.Exposure exposure =
+                new SecurityConfig.Exposure(settings.isOn(Setting.INSECURE), httpHosts(), ui(access.isPresent()));
         return new SecurityConfig(access, clients(), peers(), file(Setting.AUDIT_FILE), exposure);
+    }
+
+    private UiSettings.Mode ui(boolean hasLogin) {
+        UiSettings.Mode mode = switch (settings.required(Setting.UI)) {
+            case "off" -> UiSettings.Mode.OFF;
+            case "read" -> UiSettings.Mode.READ;
+            case "break" -> UiSettings.Mode.BREAK;
+            default -> throw settings.refuse(Setting.UI, "The value must be off, read or break.");
+        };
+        if (mode == UiSettings.Mode.BREAK && !hasLogin) {
+            throw settings.refuse(Setting.UI, "Breaking locks on the page needs a login, so it requires access-rules.");
+        }
+        return mode;
     }
 
     private Set<String> httpHosts() {

@@ -64,6 +64,11 @@ enum Setting {
                     + " Set it below the timeout of a proxy."),
     HTTP_IDLE_TIMEOUT(
             "TIME", "2m", "How long an idle HTTP connection stays open. Set it above the idle timeout of a proxy."),
+    UI(
+            "off|read|break",
+            "off",
+            "Whether the node serves the web page at `/ui/` on its HTTP port. With `break`, which requires"
+                    + " `access-rules`, users can also break locks there. Use the same value on all nodes."),
     INSECURE("true|false", "false", "Whether this node may accept remote connections without TLS and access control."),
     WARM_UP(
             "true|false",

@@ -36,8 +36,14 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // the client is told how everything ends
 final class ForwardedRequest implements LeaderLink.Listener {
     private static final long LOOK_MILLIS = 500;
-    private static final List<String> RELAYED =
-            List.of("Content-Length", "Allow", "Location", "Retry-After", "WWW-Authenticate");
+    private static final List<String> RELAYED = List.of(
+            "Content-Length",
+            "Allow",
+            "Location",
+            "Retry-After",
+            "WWW-Authenticate",
+            "Content-Security-Policy",
+            "Cross-Origin-Resource-Policy");
 
     private final Client client;
     private final Original original;

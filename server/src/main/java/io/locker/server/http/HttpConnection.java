@@ -29,6 +29,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.ArrayDeque;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -132,6 +133,17 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             Caller caller = new Caller(
                     here.channel(), request.headers(), endpoint.settings().tls());
             Arrived arrived = arrived(request, target, caller);
+            Optional<UiController> page = endpoint.front().pageAt(arrived.path());
+            if (page.isPresent()) {
+                responder.route = "ui";
+                responder.request = new ForwardedRequest.Original(arrived, caller, false);
+                CrossSiteCheck.RequestSource from = from(request, target);
+                CrossSiteCheck.check(
+                        UiController.isForData(arrived.path()) ? from : from.hostsOnly(),
+                        endpoint.settings().names());
+                page.get().answer(exchange, arrived, caller.credentials());
+                return;
+            }
             Route.Found found = Route.find(arrived.method(), arrived.path());
             responder.route = found.route().name().toLowerCase(Locale.ROOT);
             if (!found.route().isForAll()) {

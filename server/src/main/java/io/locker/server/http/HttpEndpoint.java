@@ -24,6 +24,7 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -41,6 +42,7 @@ public final class HttpEndpoint implements AutoCloseable {
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final SharedConnectionContext shared;
     private final EngineConnectionCache connections;
+    private final Optional<UiController> page;
     private final Channel listening;
 
     /** What all connections share. */
@@ -52,17 +54,22 @@ public final class HttpEndpoint implements AutoCloseable {
             LeaderConnector leader)
             implements HttpConnection.HttpConnectionContext {}
 
-    private HttpEndpoint(HttpSettings settings, HttpEndpointContext node) {
+    private HttpEndpoint(HttpSettings settings, HttpEndpointContext node, UiSettings ui) {
         HttpLimits limits = settings.limits();
         HttpMetrics metrics = new HttpMetrics();
         connections = new EngineConnectionCache(
                 helper, limits.serving().call(), limits.counts().connections());
         NodeController views = new NodeController(node, settings.peers().urls(), metrics, helper);
+        EngineLockSource allLocks = new EngineLockSource(ui.address(), connections, network.next(), node.engine());
+        page = ui.mode() == UiSettings.Mode.OFF
+                ? Optional.empty()
+                : Optional.of(new UiController(ui.mode(), node, views, allLocks));
         RequestRouter front = new RequestRouter(
                 node.admission(),
                 connections,
                 new ClaimController(limits.serving(), node.time(), node.engine()),
-                views);
+                views,
+                page);
         shared = new SharedConnectionContext(
                 front, new ApiRequestParser(words()), settings, metrics, new LeaderConnector(settings, views));
         ChannelFuture bound = new ServerBootstrap()
@@ -99,7 +106,20 @@ public final class HttpEndpoint implements AutoCloseable {
      * @throws BackendUnavailableException if the port cannot be opened
      */
     public static HttpEndpoint start(HttpSettings settings, HttpEndpointContext node) {
-        return new HttpEndpoint(settings, node);
+        return start(settings, node, UiSettings.OFF);
+    }
+
+    /**
+     * Starts the front of a node, which may also serve the web page.
+     *
+     * @param settings how it is reached
+     * @param node the node
+     * @param ui the settings of the page
+     * @return the front, which answers requests
+     * @throws BackendUnavailableException if the port cannot be opened
+     */
+    public static HttpEndpoint start(HttpSettings settings, HttpEndpointContext node, UiSettings ui) {
+        return new HttpEndpoint(settings, node, ui);
     }
 
     /** Returns what makes up words that nobody else has. */
@@ -125,6 +145,7 @@ public final class HttpEndpoint implements AutoCloseable {
     @Override
     public void close() {
         listening.close().awaitUninterruptibly();
+        page.ifPresent(UiController::close);
         connections.close();
         channels.close().awaitUninterruptibly();
         shared.leader().close();

@@ -5,6 +5,7 @@ import io.locker.server.access.Credentials;
 import io.locker.server.engine.ConnectionAcceptor;
 import io.locker.server.http.request.ApiRequest;
 import io.locker.server.http.request.Route;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -18,17 +19,25 @@ final class RequestRouter {
     private final ClaimController claims;
     private final SessionController sessions;
     private final NodeController views;
+    private final Optional<UiController> page;
 
     RequestRouter(
             ClientAuthenticator admission,
             EngineConnectionCache connections,
             ClaimController claims,
-            NodeController views) {
+            NodeController views,
+            Optional<UiController> page) {
         this.admission = admission;
         this.connections = connections;
         this.claims = claims;
         this.sessions = new SessionController(claims);
         this.views = views;
+        this.page = page;
+    }
+
+    /** Returns the web page if the node serves it and the path belongs to it. */
+    Optional<UiController> pageAt(String path) {
+        return UiController.isOwnPath(path) ? page : Optional.empty();
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.server.http.HttpLimits;
+import io.locker.server.http.UiSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,22 @@ final class TypedSettingsTest {
                 .singleElement()
                 .asString()
                 .contains("setting=host", "line 3", "line 5");
+    }
+
+    @Test
+    void thePageIsOffByDefaultAndBreakingThereNeedsAccessRules() {
+        assertThat(ui()).isEqualTo(UiSettings.Mode.OFF);
+        assertThat(ui("--ui", "read")).isEqualTo(UiSettings.Mode.READ);
+        assertThat(ui("--ui=break", "--access-rules=rules")).isEqualTo(UiSettings.Mode.BREAK);
+        assertThatThrownBy(() -> ui("--ui=break")).hasMessageContaining("requires access-rules");
+        assertThatThrownBy(() -> ui("--ui=true")).hasMessageContaining("must be off, read or break");
+    }
+
+    private static UiSettings.Mode ui(String... words) {
+        return new SecurityConfigReader(Settings.read(List.of(words), Map.of()))
+                .security()
+                .exposure()
+                .ui();
     }
 
     @Test

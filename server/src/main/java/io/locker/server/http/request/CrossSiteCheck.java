@@ -22,7 +22,13 @@ public final class CrossSiteCheck {
     public record RequestSource(
             List<String> hosts,
             @Nullable String site,
-            @Nullable String origin) {}
+            @Nullable String origin) {
+
+        /** Returns the source without its origin, for a file that another site may link to. */
+        public RequestSource hostsOnly() {
+            return new RequestSource(hosts, null, null);
+        }
+    }
 
     /**
      * Checks the origin of a request.

@@ -1,0 +1,52 @@
+package io.locker.server.access;
+
+import io.locker.api.LockName;
+
+/** What the access rules allowed one user at the moment of a request. Immutable. */
+public final class UserRights {
+    private final Principal user;
+    private final UserPermissions permissions;
+
+    UserRights(Principal user, UserPermissions permissions) {
+        this.user = user;
+        this.permissions = permissions;
+    }
+
+    /**
+     * Returns the user.
+     *
+     * @return the authenticated user
+     */
+    public Principal user() {
+        return user;
+    }
+
+    /**
+     * Returns whether the user has a permission for a lock.
+     *
+     * @param permission the permission
+     * @param lock the lock
+     * @return true if a rule grants it
+     */
+    public boolean may(Permission permission, LockName lock) {
+        return permissions.may(permission, lock.value());
+    }
+
+    /**
+     * Returns whether the user may inspect every lock.
+     *
+     * @return true if a rule grants that for {@code *}, the only pattern that matches the empty name
+     */
+    public boolean mayInspectAll() {
+        return permissions.may(Permission.INSPECT, "");
+    }
+
+    /**
+     * Returns whether the user may administer the server.
+     *
+     * @return true if a rule grants that
+     */
+    public boolean isAdministrator() {
+        return permissions.mayAnywhere(Permission.ADMINISTER);
+    }
+}

@@ -1,0 +1,173 @@
+package io.locker.server.http;
+
+import io.locker.api.FencingToken;
+import io.locker.api.LockName;
+import io.locker.api.NotPermittedException;
+import io.locker.internal.DaemonThreads;
+import io.locker.server.access.ClientAuthenticator;
+import io.locker.server.access.Credentials;
+import io.locker.server.access.NotAuthenticatedException;
+import io.locker.server.access.Permission;
+import io.locker.server.access.UserRights;
+import io.locker.server.http.request.ApiRequestParser.Arrived;
+import io.locker.server.http.request.Response;
+import io.locker.ui.model.ClusterMonitor;
+import io.locker.ui.model.LockSource;
+import io.locker.ui.model.Monitor;
+import io.locker.ui.web.PageFiles;
+import io.locker.ui.web.UiApi;
+import io.locker.ui.web.UiRequest;
+import io.locker.ui.web.UiResponse;
+import io.locker.ui.web.Viewer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Serves the web page under {@code /ui/}. One monitor reads all locks, and each response is filtered by the viewer's
+ * current rights. A follower forwards requests for data to the leader. A node that knows no leader answers them itself,
+ * so that the page can show the outage.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
+final class UiController implements AutoCloseable {
+    private static final String ROOT = "/ui/";
+    private static final int THREADS = 2;
+    private static final int MAX_WAITING = 256;
+
+    /** The monitor needs less than 1 KiB for a lock, so it takes at most an eighth of the heap. */
+    private static final long HEAP_BYTES_PER_LOCK = 8 << 10;
+
+    private final boolean allowBreak;
+    private final ClientAuthenticator admission;
+    private final NodeController views;
+    private final EngineLockSource source;
+    private final Monitor monitor;
+    private final UiApi api;
+    private final ExecutorService workers = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            0,
+            TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(MAX_WAITING),
+            DaemonThreads.factory("locker-http-ui"));
+
+    UiController(UiSettings.Mode mode, HttpEndpointContext node, NodeController views, EngineLockSource source) {
+        allowBreak = mode == UiSettings.Mode.BREAK;
+        admission = node.admission();
+        this.views = views;
+        this.source = source;
+        long capacity = Math.min(Monitor.MAX_LOCKS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LOCK);
+        monitor = new Monitor(source, Monitor.INTERVAL, node.time(), (int) capacity);
+        api = new UiApi(monitor, new ClusterMonitor(() -> ClusterNodes.of(node.engine()), node.time()));
+    }
+
+    /** Returns whether a path belongs to the page. */
+    static boolean isOwnPath(String path) {
+        return (path + "/").startsWith(ROOT);
+    }
+
+    /** Returns whether a path of the page is for data, instead of a file that any site may link to. */
+    static boolean isForData(String path) {
+        return path.startsWith(ROOT + "api/");
+    }
+
+    /** Answers a request for a {@linkplain #isOwnPath path of the page}. The caller has checked its origin. */
+    void answer(Exchange exchange, Arrived arrived, Credentials who) {
+        if (!arrived.path().startsWith(ROOT)) {
+            exchange.answer(Response.text(308, "The page is at ui/.\n").with("Location", "ui/"));
+            return;
+        }
+        UiRequest request = new UiRequest(
+                arrived.method(),
+                arrived.uri().substring(ROOT.length()),
+                arrived.contentType(),
+                new String(arrived.body(), StandardCharsets.UTF_8));
+        if (!isForData(arrived.path())) {
+            answerOnWorker(exchange, () -> PageFiles.answer(request));
+            return;
+        }
+        try {
+            Viewer viewer = new User(source.as(admission.admit(who)), admission.rightsOf(who), allowBreak);
+            answerOrForward(exchange, request, viewer);
+        } catch (NotAuthenticatedException e) {
+            exchange.answer(response(UiResponse.error(401, "login-required", String.valueOf(e.getMessage()))));
+        } catch (NotPermittedException e) {
+            exchange.answer(response(UiResponse.error(403, "forbidden", String.valueOf(e.getMessage()))));
+        }
+    }
+
+    private void answerOrForward(Exchange exchange, UiRequest request, Viewer viewer) {
+        views.look()
+                .whenCompleteAsync(
+                        exchange.then(status -> {
+                            if (status.serves() || status.leader().isEmpty()) {
+                                answerOnWorker(exchange, () -> api.answer(request, viewer));
+                            } else {
+                                exchange.fail(new EngineUnavailableException("Another node leads.", status.leader()));
+                            }
+                        }),
+                        exchange.loop());
+    }
+
+    /** Searching all locks, reading a file and breaking a lock each take too long for a network thread. */
+    private void answerOnWorker(Exchange exchange, Supplier<UiResponse> work) {
+        try {
+            CompletableFuture.supplyAsync(() -> response(work.get()), workers)
+                    .whenCompleteAsync(exchange.then(exchange::answer), exchange.loop());
+        } catch (RejectedExecutionException e) {
+            exchange.answer(response(UiResponse.error(
+                    503, "unavailable", "Too many requests of the page are waiting. limit=" + MAX_WAITING)));
+        }
+    }
+
+    private static Response response(UiResponse response) {
+        return new Response(response.status(), response.type(), response.body(), response.headers());
+    }
+
+    /** The rights are empty without access rules. Nobody is logged in then, so nobody can break a lock. */
+    private record User(LockSource locks, Optional<UserRights> rights, boolean allowBreak) implements Viewer {
+        @Override
+        public Optional<String> user() {
+            return rights.map(known -> known.user().name());
+        }
+
+        @Override
+        public Optional<Predicate<LockName>> restriction() {
+            return rights.filter(known -> !known.mayInspectAll())
+                    .map(known -> name -> known.may(Permission.INSPECT, name));
+        }
+
+        @Override
+        public boolean maySeeNodes() {
+            return rights.map(UserRights::isAdministrator).orElse(true);
+        }
+
+        @Override
+        public Breaking breaking() {
+            return allowBreak && rights.isPresent() ? Breaking.ON : Breaking.OFF;
+        }
+
+        @Override
+        public boolean mayBreak(LockName name) {
+            return rights.filter(known -> known.may(Permission.BREAK, name)).isPresent();
+        }
+
+        @Override
+        public boolean breakHolds(LockName name, String reason, FencingToken token) {
+            return locks.breakHolds(name, reason, token);
+        }
+    }
+
+    @Override
+    public void close() {
+        monitor.close();
+        workers.shutdownNow();
+    }
+}

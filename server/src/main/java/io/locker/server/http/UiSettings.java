@@ -1,0 +1,22 @@
+package io.locker.server.http;
+
+/**
+ * The settings of the web page that a node serves under {@code /ui/}.
+ *
+ * @param mode what viewers can do
+ * @param address the node's address for clients, which the page displays
+ */
+public record UiSettings(Mode mode, String address) {
+    /** The settings of a node without the page. */
+    public static final UiSettings OFF = new UiSettings(Mode.OFF, "");
+
+    /** What viewers can do. */
+    public enum Mode {
+        /** The node does not serve the page. */
+        OFF,
+        /** The page is read-only. */
+        READ,
+        /** Users can also break locks, as far as the access rules allow. Without rules, the page is read-only. */
+        BREAK
+    }
+}
