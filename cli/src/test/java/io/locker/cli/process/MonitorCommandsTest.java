@@ -72,7 +72,7 @@ final class MonitorCommandsTest extends CommandTest {
         }
     }
 
-    private static String get(String url) {
+    static String get(String url) {
         try (var body = URI.create(url).toURL().openStream()) {
             return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
