@@ -81,3 +81,20 @@ export function number(value) {
 export function count(value, noun) {
     return `${number(value)} ${noun}${value === 1 ? '' : 's'}`;
 }
+
+/** @param {number} millis a duration that may be less than a second */
+export function runTime(millis) {
+    return millis < 1000 ? `${millis} ms` : duration(millis);
+}
+
+/** @param {number} epochMillis shown in the viewer's time zone, as in "03:07:45" */
+export function timeOfDay(epochMillis) {
+    return new Date(epochMillis).toTimeString().slice(0, 8);
+}
+
+/** @param {number} epochMillis shown in the viewer's time zone, as in "2026-12-28 03:07:45" */
+export function dateAndTime(epochMillis) {
+    const date = new Date(epochMillis);
+    const day = [date.getFullYear(), date.getMonth() + 1, date.getDate()].map(part => `${part}`.padStart(2, '0'));
+    return `${day.join('-')} ${timeOfDay(epochMillis)}`;
+}

@@ -1,0 +1,75 @@
+// Talks to the server that served the page, and keeps the login token for this tab.
+
+const TOKEN_KEY = `locker-token ${location.pathname}`;
+const TIMEOUT_MILLIS = 15_000;
+
+/** A request that failed. Its status is 0 if no answer arrived. */
+export class ApiError extends Error {
+    /**
+     * @param {number} status
+     * @param {string} message
+     */
+    constructor(status, message) {
+        super(message);
+        this.status = status;
+    }
+}
+
+export function hasToken() {
+    return sessionStorage.getItem(TOKEN_KEY) !== null;
+}
+
+/** @param {string | null} token null to log out */
+export function setToken(token) {
+    if (token === null) {
+        sessionStorage.removeItem(TOKEN_KEY);
+    } else {
+        sessionStorage.setItem(TOKEN_KEY, token);
+    }
+}
+
+/**
+ * Reads a route.
+ *
+ * @param {string} route
+ * @param {URLSearchParams} [query]
+ */
+export function get(route, query = new URLSearchParams()) {
+    return request(`api/${route}?${query}`, {});
+}
+
+/**
+ * Breaks a lock, if it is still held with the fencing token.
+ *
+ * @param {{name: string, token: string, reason: string}} form
+ */
+export function breakLock(form) {
+    return request('api/break', { method: 'POST', body: new URLSearchParams(form) });
+}
+
+/**
+ * Sends a request. Drops a login token that the server rejects.
+ *
+ * @param {string} url
+ * @param {RequestInit} options
+ * @returns {Promise<{status: import('./types.js').Status}>}
+ * @throws {ApiError}
+ */
+async function request(url, options) {
+    const token = sessionStorage.getItem(TOKEN_KEY);
+    const headers = token === null ? undefined : { Authorization: `Bearer ${token}` };
+    const response = await fetch(url, { ...options, headers, signal: AbortSignal.timeout(TIMEOUT_MILLIS) })
+        .catch(() => null);
+    const body = await response?.json().catch(() => null);
+    if (response?.ok && body) {
+        return body;
+    }
+    if (!response || response.ok) {
+        throw new ApiError(0, 'The server of this page did not answer.');
+    }
+    if (response.status === 401 && token === sessionStorage.getItem(TOKEN_KEY)) {
+        setToken(null);
+    }
+    throw new ApiError(response.status,
+        String(body?.message ?? body?.detail ?? `The server refused the request. status=${response.status}`));
+}

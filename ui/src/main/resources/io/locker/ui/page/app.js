@@ -1,0 +1,121 @@
+// Connects the URL, the server and the views.
+
+import { ApiError, get, hasToken, setToken } from './api.js';
+import { showBanners } from './banners.js';
+import { askToBreak } from './break-dialog.js';
+import { byId, patch } from './dom.js';
+import { showHeader } from './header.js';
+import { askToLogIn, takeTokenFromUrl } from './login.js';
+import { poller } from './poller.js';
+import { currentRoute, href, hrefWith } from './route.js';
+import { userString, userText } from './text.js';
+import { VIEWS } from './views.js';
+
+/** @import { Status } from './types.js' */
+
+const INTERVAL_MILLIS = 1000;
+const STARTING_INTERVAL_MILLIS = 200;
+
+const title = byId('title', HTMLElement);
+const content = byId('content', HTMLElement);
+const search = byId('search', HTMLInputElement);
+
+/** @type {Status | null} */
+let status = null;
+/** Identifies what the content shows: a view, and for one lock its name. */
+let subject = '';
+
+const refresh = poller(read, show);
+
+async function read() {
+    const { name, query } = currentRoute();
+    const hadToken = hasToken();
+    try {
+        return { name, query, hadToken, answer: await get(name, query), error: null };
+    } catch (error) {
+        if (error instanceof ApiError) {
+            return { name, query, hadToken, answer: null, error };
+        }
+        throw error;
+    }
+}
+
+/** @param {Awaited<ReturnType<typeof read>>} outcome */
+function show({ name, query, hadToken, answer, error }) {
+    if (error?.status === 401 && hadToken) {
+        // The rejected token is gone, and reading may need none.
+        return 0;
+    }
+    const isRefused = error !== null && error.status >= 400 && error.status < 500 && error.status !== 429;
+    status = error?.status === 401 ? null : answer?.status ?? status;
+    showHeader(status, error && (isRefused ? 'refused' : 'disconnected'));
+    showBanners(status, error, isRefused);
+    content.classList.toggle('stale', error !== null || (status?.state === 'unavailable' && name !== 'nodes'));
+    if (answer || isRefused) {
+        patch(content, answer && VIEWS.get(name)?.render(answer, query));
+    }
+    if (isRefused) {
+        // Repeating the request would only fill the server's audit log.
+        return null;
+    }
+    return answer?.status.state === 'starting' ? STARTING_INTERVAL_MILLIS : INTERVAL_MILLIS;
+}
+
+function navigate() {
+    takeTokenFromUrl();
+    const { name, query } = currentRoute();
+    const view = VIEWS.get(name);
+    if (!view) {
+        location.replace(href('locks'));
+        return;
+    }
+    const lock = name === 'lock' ? query.get('name') : null;
+    if (subject !== `${name} ${lock}`) {
+        patch(title, lock === null ? view.title : userText(lock));
+        patch(byId('subtitle', HTMLElement), view.subtitle);
+        patch(content);
+        document.title = `${lock === null ? view.title : userString(lock)} · Locker`;
+        if (subject) {
+            title.focus({ preventScroll: true });
+            scrollTo(0, 0);
+        }
+        subject = `${name} ${lock}`;
+    }
+    byId('search-box', HTMLElement).hidden = !view.search;
+    search.placeholder = search.ariaLabel = `Search ${view.search}`;
+    search.value = query.get('q') ?? '';
+    refresh();
+}
+
+/** @param {DOMStringMap} data the data attributes of a button */
+async function act({ action, name = '', token = '', client = '', holders = '' }) {
+    if (action === 'logout') {
+        setToken(null);
+    } else if (action === 'login') {
+        await askToLogIn();
+    } else if (status?.viewer.breaking === 'on' || await askToLogIn()) {
+        await askToBreak({ name, token, client, holders: Number(holders) });
+    }
+    refresh();
+}
+
+document.addEventListener('click', event => {
+    const button = event.target instanceof Element ? event.target.closest('[data-action]') : null;
+    if (button instanceof HTMLElement) {
+        act(button.dataset);
+    }
+});
+document.addEventListener('keydown', event => {
+    if (event.key === '/' && !(event.target instanceof HTMLInputElement) && search.checkVisibility()) {
+        event.preventDefault();
+        search.focus();
+    }
+});
+search.addEventListener('input', () => {
+    history.replaceState(null, '', hrefWith({ q: search.value, offset: '' }));
+    refresh();
+});
+byId('skip', HTMLElement).addEventListener('click', () => title.focus());
+addEventListener('hashchange', navigate);
+showHeader(null, null);
+navigate();

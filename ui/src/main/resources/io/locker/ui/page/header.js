@@ -1,0 +1,67 @@
+// The top of the page: the backend, the state of the connection, the login, and the links to the views.
+
+import { hasToken } from './api.js';
+import { byId, h, patch } from './dom.js';
+import { currentRoute, href } from './route.js';
+import { count, number, userText } from './text.js';
+
+/** @import { Status } from './types.js' */
+
+const STATES = {
+    starting: { label: 'Connecting', tone: 'neutral' },
+    live: { label: 'Live', tone: 'good' },
+    unavailable: { label: 'Backend unavailable', tone: 'bad' },
+    disconnected: { label: 'Disconnected', tone: 'bad' },
+    refused: { label: 'Not updating', tone: 'neutral' },
+};
+
+/**
+ * @param {Status | null} status the last known status
+ * @param {'disconnected' | 'refused' | null} failure how the last request failed
+ */
+export function showHeader(status, failure) {
+    const state = STATES[failure ?? status?.state ?? 'starting'];
+    patch(byId('connection', HTMLElement),
+        h('code.address', {}, status && userText(status.address)),
+        h(`span.state.${state.tone}`, {}, state.label),
+        status && viewer(status.viewer));
+    patch(byId('views', HTMLElement), links(status));
+}
+
+/** @param {Status['viewer']} rights */
+function viewer({ user, breaking }) {
+    return [
+        user !== null && h('span.muted', {}, userText(user)),
+        breaking === 'off' && h('span.muted', {}, 'Read-only'),
+        hasToken() ? h('button', { 'data-action': 'logout' }, 'Log out')
+            : breaking === 'login' && h('button', { 'data-action': 'login' }, 'Log in'),
+    ];
+}
+
+/** @param {Status | null} status */
+function links(status) {
+    const counts = status?.counts;
+    return [
+        link('locks', 'Locks', counts?.locks),
+        link('blocking', 'Blocking', counts?.waiters, counts?.cycles ? count(counts.cycles, 'cycle') : null),
+        link('clients', 'Clients', counts?.clients),
+        link('elections', 'Elections', counts?.elections),
+        link('shards', 'Shards', counts?.shardGroups),
+        link('jobs', 'Jobs', counts?.jobs, counts?.failedJobs ? `${number(counts.failedJobs)} failed` : null),
+        link('timeline', 'Timeline'),
+        status?.hasNodes && link('nodes', 'Nodes'),
+    ];
+}
+
+/**
+ * @param {string} view
+ * @param {string} label
+ * @param {number} total
+ * @param {string | null} alarm replaces the total
+ */
+function link(view, label, total = 0, alarm = null) {
+    const { name } = currentRoute();
+    const isCurrent = name === view || (name === 'lock' && view === 'locks');
+    return h('a', { 'href': href(view), 'aria-current': isCurrent && 'page' }, label, ' ',
+        alarm ? h('span.badge.bad', {}, alarm) : total > 0 && h('span.badge', {}, number(total)));
+}

@@ -1,0 +1,101 @@
+// The answers of the server, as io.locker.ui.web.ViewJson writes them. Only the type check reads this file.
+// Fields that end in Millis are durations as of the answer. Tokens are strings, because they may exceed 2^53.
+
+/**
+ * @typedef {object} Status
+ * @property {string} address
+ * @property {'starting' | 'live' | 'unavailable'} state
+ * @property {string | null} error
+ * @property {number | null} ageMillis null if nothing has been read
+ * @property {{complete: boolean, read: number, readUpTo: string | null, passMillis: number | null,
+ *     omitted: number}} scan
+ * @property {Record<'locks' | 'held' | 'contended' | 'waiters' | 'deadHolders' | 'cycles' | 'clients' | 'elections'
+ *     | 'shardGroups' | 'jobs' | 'failedJobs', number>} counts
+ * @property {boolean} hasNodes
+ * @property {{user: string | null, restricted: boolean, breaking: 'off' | 'login' | 'on'}} viewer
+ */
+
+/**
+ * @template T
+ * @typedef {{status: Status, total: number, offset: number, items: T[]}} Listing
+ */
+
+/** @typedef {'alive' | 'dead' | 'unknown'} Liveness */
+/** @typedef {{client: string, session: string}} Session */
+/** @typedef {Session & {purpose: string, mode: string, permits: number, liveness: Liveness}} Claimant */
+/**
+ * @typedef {Claimant & {token: string, heldMillis: number, heldAtLeast: boolean, released: boolean,
+ *     kept: boolean}} Holder
+ */
+/** @typedef {Claimant & {position: number, waitMillis: number, waitAtLeast: boolean}} Waiter */
+
+/**
+ * @typedef {object} Lock
+ * @property {string} name
+ * @property {'lock' | 'semaphore' | 'election' | 'shard' | 'members'} kind
+ * @property {number} limit
+ * @property {number} holderCount
+ * @property {number} waiterCount
+ * @property {Holder[]} holders
+ * @property {Waiter[]} waiters
+ * @property {number | null} longestWaitMillis
+ * @property {boolean} waitAtLeast
+ * @property {boolean} inCycle
+ * @property {{text: string, ageMillis: number, truncated: boolean} | null} value
+ * @property {number} readAgoMillis
+ */
+
+/**
+ * @typedef {object} Edge `from` waits for `to`
+ * @property {'holds' | 'queued' | 'encloses'} kind
+ * @property {Session} from
+ * @property {Session} to
+ * @property {string | null} lock
+ * @property {number | null} waitMillis
+ * @property {boolean} waitAtLeast
+ * @property {boolean} inCycle
+ */
+
+/** @typedef {{verdict: 'likely' | 'possible', explanation: string, forMillis: number, edges: Edge[]}} Cycle */
+
+/**
+ * @typedef {Session & {liveness: Liveness, holdCount: number, waitCount: number, holds: string[], waitsFor: string[],
+ *     longestWaitMillis: number | null, waitAtLeast: boolean, inCycle: boolean}} Client
+ */
+
+/**
+ * @typedef {{name: string, leader: Holder | null, value: string | null, transferTo: string | null,
+ *     candidateCount: number, candidates: Waiter[]}} Election
+ */
+
+/** @typedef {Session & {member: string, liveness: Liveness, shardCount: number, shards: string[]}} Member */
+/** @typedef {{name: string, ownedCount: number, members: Member[]}} ShardGroup */
+
+/**
+ * @typedef {{client: string, token: string, exitCode: number, at: number, sinceEndMillis: number,
+ *     durationMillis: number}} Run
+ */
+/** @typedef {{name: string, running: boolean, failed: boolean, sinceSuccessMillis: number | null, runs: Run[]}} Job */
+
+/**
+ * @typedef {{id: number, at: number, agoMillis: number, kind: string, lock: string | null, client: string | null,
+ *     token: string | null, detail: string | null}} LockEvent
+ */
+
+/**
+ * @typedef {{name: string, role: string, healthy: boolean | null, lag: number | null, term: number | null,
+ *     sessions: number | null, locks: number | null, detail: string | null}} ClusterNode
+ */
+
+/**
+ * A view shows the answer of the API route that has its name.
+ *
+ * @template T
+ * @typedef {object} View
+ * @property {string} title
+ * @property {string} subtitle
+ * @property {string} [search] what the search field matches, if the view has one
+ * @property {(answer: T, query: URLSearchParams) => import('./dom.js').Child} render
+ */
+
+export {};

@@ -1,0 +1,79 @@
+// One lock: its holders, its queue, its value, the runs of its job, and what has been observed of it.
+
+import { h } from './dom.js';
+import { placeholder } from './listing.js';
+import {
+    badge, card, clientLink, elapsed, holdBadges, liveness, lockBadges, mode, more, note, purpose, row,
+} from './parts.js';
+import { table } from './table.js';
+import { ago, count, userText } from './text.js';
+import { runTable } from './view-jobs.js';
+import { eventTable } from './view-timeline.js';
+
+/** @import { Job, Lock, LockEvent, Status, View } from './types.js' */
+/** @typedef {{status: Status, lock: Lock | null, mayBreak: boolean, job: Job | null, events: LockEvent[]}} Answer */
+
+/** @type {View<Answer>} */
+export const lock = {
+    title: 'Lock',
+    subtitle: '',
+    render({ status, lock: shown, mayBreak, job, events }) {
+        if (!shown) {
+            return placeholder('This lock has not been read yet.');
+        }
+        const { value } = shown;
+        return [
+            summary(shown, mayBreak || status.viewer.breaking === 'login'),
+            shown.holderCount > 0 && holders(shown),
+            shown.waiterCount > 0 && queue(shown),
+            value && card('value', ['Value ', note(`attached ${ago(value.ageMillis)}`)],
+                h('p.value', {}, h('code', {}, userText(value.text)), value.truncated && note(' (shortened)'))),
+            job && card('runs', 'Runs', runTable(job.runs)),
+            events.length > 0 && card('events', 'Observed', eventTable(events, false)),
+        ];
+    },
+};
+
+/**
+ * @param {Lock} shown
+ * @param {boolean} offersBreak
+ */
+function summary(shown, offersBreak) {
+    const [first] = shown.holders;
+    return h('div.summary', { 'data-key': 'summary' },
+        row(first ? badge('held', 'info') : badge('free', 'good'),
+            shown.waiterCount > 0 && badge(count(shown.waiterCount, 'waiter'), 'warn'),
+            lockBadges(shown), note(`Read ${shown.readAgoMillis < 2000 ? 'just now' : ago(shown.readAgoMillis)}`)),
+        first && offersBreak && h('button.risky', {
+            'data-action': 'break',
+            'data-name': shown.name,
+            'data-token': first.token,
+            'data-client': first.client,
+            'data-holders': shown.holderCount,
+        }, 'Break…'));
+}
+
+/** @param {Lock} shown */
+function holders(shown) {
+    return card('holders', shown.holderCount === 1 ? 'Holder' : 'Holders',
+        table('Holders', shown.holders, holder => `${holder.session} ${holder.token}`, [
+            ['Client', holder => row(clientLink(holder), holdBadges(holder), purpose(holder))],
+            ['Token', holder => h('code', {}, holder.token), 'medium'],
+            ['Liveness', holder => liveness(holder.liveness), 'short'],
+            ['Mode', mode, 'short'],
+            ['Held for', holder => elapsed(holder.heldMillis, holder.heldAtLeast), 'short'],
+        ]),
+        more(shown.holderCount, shown.holders.length));
+}
+
+/** @param {Lock} shown */
+function queue(shown) {
+    return card('queue', 'Queue',
+        table('Queue', shown.waiters, waiter => waiter.session, [
+            ['Client', waiter => row(h('span.step', {}, waiter.position), clientLink(waiter), purpose(waiter))],
+            ['Liveness', waiter => liveness(waiter.liveness), 'short'],
+            ['Mode', mode, 'short'],
+            ['Waiting for', waiter => elapsed(waiter.waitMillis, waiter.waitAtLeast), 'short'],
+        ]),
+        more(shown.waiterCount, shown.waiters.length));
+}
