@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>io.locker.ui</module.name>
+    <selenium.version>4.53.0</selenium.version>
   </properties>
 
   <dependencies>
@@ -40,8 +41,15 @@
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>
       <artifactId>selenium-chrome-driver</artifactId>
-      <version>4.53.0</version>
+      <version>${selenium.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- It downloads browsers and reports usage. The tests use the machine's Chromium. -->
+        <exclusion>
+          <groupId>org.seleniumhq.selenium</groupId>
+          <artifactId>selenium-manager</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 </project>

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -42,7 +44,7 @@ final class Chromium implements AutoCloseable {
     static Chromium start() throws IOException {
         Path browser = Programs.need("chromium", "chromium", "chromium-browser", "google-chrome");
         ChromeDriverService service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(Programs.need("chromium", "chromedriver").toFile())
+                .usingDriverExecutable(Programs.need("chromedriver", "chromedriver").toFile())
                 .usingAnyFreePort()
                 .withTimeout(START_TIMEOUT)
                 .build();
@@ -71,6 +73,15 @@ final class Chromium implements AutoCloseable {
 
     void open(String url) {
         driver.get(url);
+    }
+
+    void resize(int width) {
+        driver.manage().window().setSize(new Dimension(width, 800));
+    }
+
+    /** Presses keys, whichever element has the focus. */
+    void press(CharSequence... keys) {
+        new Actions(driver).sendKeys(keys).perform();
     }
 
     String url() {

@@ -1,0 +1,321 @@
+package io.locker.ui.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.Locker;
+import io.locker.api.AcquireOptions;
+import io.locker.api.FencingToken;
+import io.locker.api.Hold;
+import io.locker.api.LockName;
+import io.locker.api.Loss;
+import io.locker.api.OwnedShard;
+import io.locker.api.ShardListener;
+import io.locker.testkit.Await;
+import io.locker.ui.jobs.JobHistory;
+import io.locker.ui.jobs.JobRun;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.openqa.selenium.Keys;
+
+/** The page in a real browser. Each test has its own server and locks, and must cause no error in the console. */
+@Tag("ci")
+@Execution(ExecutionMode.SAME_THREAD)
+final class PageInBrowserTest {
+    private static final String MARKUP = "<img src=icon.svg id=planted>\"'&amp;#?=%+</td>";
+    private static final String NAMES = "tbody a.lock";
+    private static final String BREAK = "[data-action=break]";
+
+    private static Chromium browser;
+    private ServedPage page;
+
+    @BeforeAll
+    static void startBrowser() throws IOException {
+        browser = Chromium.start();
+    }
+
+    @AfterAll
+    static void stopBrowser() {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @BeforeEach
+    void serve() throws IOException {
+        page = new ServedPage(true);
+    }
+
+    @AfterEach
+    void checkConsole() {
+        try {
+            browser.open("about:blank");
+            assertThat(browser.takeErrors()).isEmpty();
+        } finally {
+            page.close();
+        }
+    }
+
+    @Test
+    void theListFollowsTheLocksAndKeepsTheFocus() throws Exception {
+        open("");
+        browser.awaitExactly(".empty strong", "No locks.");
+        Hold quiet = page.client("alice").lock("a").acquire();
+        Hold wanted = page.client("alice").lock("b").acquire();
+        browser.awaitExactly(NAMES, "a", "b");
+        browser.evaluate("document.querySelector('tr[data-key=b] a.lock').focus()");
+
+        Future<Hold> waiting = page.client("bob").lock("b").acquireAsync();
+        browser.awaitExactly(NAMES, "b", "a");
+        browser.press(Keys.ENTER);
+        browser.awaitExactly("h1", "b");
+        browser.awaitText("[data-key=holders]", wanted.token().toString());
+        browser.awaitExactly("[data-key=holders] .badge", "alive");
+        browser.awaitExactly("[data-key=queue] a.client", "bob");
+
+        wanted.close();
+        quiet.close();
+        browser.awaitText("[data-key=holders]", Await.get(waiting).token().toString());
+        browser.awaitExactly("[data-key=queue]");
+        browser.click("#views a[href='#/locks']");
+        browser.awaitExactly(NAMES, "b");
+    }
+
+    @Test
+    void searchAndPagesReachEveryLock() throws Exception {
+        for (int i = 100; i < 151; i++) {
+            var unused = page.client("alice").lock("order/" + i).acquire();
+        }
+        open("");
+        browser.awaitText(".pager", "1 to 50 of 51");
+        browser.click(".pager [data-key=Next]");
+        browser.awaitExactly(NAMES, "order/150");
+
+        browser.press("/", "R/107");
+        browser.awaitExactly(NAMES, "order/107");
+        assertThat(browser.url()).endsWith("#/locks?q=R%2F107");
+        browser.press("x");
+        browser.awaitExactly(".empty strong", "No locks match the search.");
+    }
+
+    @Test
+    void aDeadlockIsMarkedUntilItEnds() throws Exception {
+        Hold first = deadlock("alice", "x", "y");
+        var unused = page.client("carol").lock("z").acquire();
+        var unusedWait = page.client("dave").lock("z").acquireAsync();
+        open("");
+        browser.awaitExactly("tr[data-key=x] .badge, tr[data-key=y] .badge", "in a cycle", "in a cycle");
+        assertThat(browser.texts("tr[data-key=z] .badge")).isEmpty();
+        browser.awaitText("#views", "1 cycle");
+
+        browser.click("#views a[href='#/blocking']");
+        browser.awaitExactly(".cycle h2", "Possible deadlock");
+        assertThat(browser.texts(".cycle li > :last-child"))
+                .containsExactlyInAnyOrder("alice waits for y, held by bob", "bob waits for x, held by alice");
+        assertThat(browser.texts(".ring .name")).containsExactlyInAnyOrder("alice", "bob");
+        browser.awaitText(".cards h2", "carol blocks 1 client");
+
+        first.close();
+        browser.awaitExactly(".cycle");
+    }
+
+    @Test
+    void aBreakNeedsALoginAndAReason() throws Exception {
+        Hold hold = page.client("alice").lock("stuck").acquire();
+        Future<Hold> next = page.client("bob").lock("stuck").acquireAsync();
+        open("#/lock?name=stuck");
+        browser.click(BREAK);
+        browser.type("#login-token", "wrong", Keys.ENTER);
+        browser.awaitText("#login-error", "token");
+        browser.type("#login-token", Keys.chord(Keys.CONTROL, "a"), page.server().token(), Keys.ENTER);
+
+        browser.awaitText("#break-hold", hold.token().toString());
+        browser.type("#break-reason", Keys.ENTER);
+        assertThat(browser.texts("#break-form:invalid")).hasSize(1);
+        browser.type("#break-reason", "hangs & waits", Keys.ENTER);
+
+        browser.awaitText("#notice", "Broke stuck");
+        assertThat(Await.loss(hold).reason()).isEqualTo(Loss.Reason.BROKEN);
+        browser.awaitText("[data-key=holders]", Await.get(next).token().toString());
+        browser.awaitText("[data-key=events]", "alice hangs & waits");
+    }
+
+    @Test
+    void aBreakSparesAHoldThatBeganAfterTheDialogOpened() throws Exception {
+        Hold first = page.client("alice").lock("job").acquire();
+        browser.open(page.server().loginUrl().toString());
+        browser.click(NAMES);
+        assertThat(browser.url()).doesNotContain(page.server().token());
+        browser.click(BREAK);
+        browser.awaitText("#break-hold", "alice");
+
+        first.close();
+        Hold second = page.client("bob").lock("job").acquire();
+        browser.awaitText("[data-key=holders]", "bob");
+        browser.type("#break-reason", "too late", Keys.ENTER);
+
+        browser.awaitText("#break-error", "token=" + first.token());
+        assertThat(page.client("bob").lock("job").inspect().holders())
+                .singleElement()
+                .satisfies(holder -> assertThat(holder.token()).isEqualTo(second.token()));
+    }
+
+    @Test
+    void aReadOnlyPageOffersNoBreakAndDropsAWrongToken() throws Exception {
+        page.close();
+        page = new ServedPage(false);
+        var unused = page.client("alice").lock("a").acquire();
+        open("#token=of-an-earlier-start");
+        browser.click(NAMES);
+
+        browser.awaitText("[data-key=holders]", "alice");
+        browser.awaitText("#connection", "Read-only");
+        assertThat(browser.texts("[data-action]")).isEmpty();
+    }
+
+    @Test
+    void namesFullOfMarkupStayTextInEveryView() throws Exception {
+        Locker client = page.client(MARKUP);
+        browser.open(page.server().loginUrl().toString());
+        browser.awaitExactly(".empty strong", "No locks.");
+        var unused = deadlock(MARKUP, MARKUP, "y" + "-long".repeat(30));
+        var unusedCandidate = client.election("e" + MARKUP).join(MARKUP);
+        var unusedMember = client.shards("s" + MARKUP, 2).join(MARKUP, new IdleMember());
+        recordFailedRun(client, "j" + MARKUP);
+        var unusedReversed = client.lock("r").acquire(AcquireOptions.defaults().purpose("a\u202Eb"));
+        browser.awaitText("tr[data-key=r]", "aU+202Eb");
+        browser.awaitText("#views", "1 cycle");
+
+        browser.resize(500);
+        try {
+            for (String view : List.of("blocking", "clients", "elections", "shards", "jobs", "timeline", "locks")) {
+                browser.click("#views a[href='#/" + view + "']");
+                browser.awaitText("#views [aria-current][href='#/" + view + "']", "");
+                awaitAsText("#content");
+            }
+            browser.click("tr[data-key^='<img'] a.lock");
+            browser.awaitExactly("h1", MARKUP);
+            browser.click(BREAK);
+            awaitAsText("#break-hold");
+            browser.type("#break-reason", MARKUP, Keys.ENTER);
+            awaitAsText("#notice");
+            browser.awaitText("[data-key=events]", MARKUP + " " + MARKUP);
+        } finally {
+            browser.resize(1280);
+        }
+    }
+
+    private static void awaitAsText(String selector) {
+        browser.awaitText(selector, MARKUP);
+        assertThat(browser.evaluate("return document.getElementById('planted')")).isEqualTo("null");
+        assertThat(browser.evaluate("return document.documentElement.scrollWidth <= innerWidth"))
+                .as("the page fits the window")
+                .isEqualTo("true");
+    }
+
+    @Test
+    void clientsElectionsShardsJobsAndNodesHaveTheirViews() throws Exception {
+        Locker alice = page.client("alice");
+        var unusedLeader = alice.election("scheduler").join("first").awaitLeadership(Await.EVENTUALLY);
+        var unusedCandidate = page.client("bob").election("scheduler").join("second");
+        var unusedMember = alice.shards("mail", 2).join("w1", new IdleMember());
+        var unusedHold = page.client("carol").lock("report").acquire();
+        recordFailedRun(alice, "report");
+
+        open("#/elections");
+        browser.awaitExactly(".facts dd > .row, .facts dd > div", "first alice", "second bob");
+        open("#/shards");
+        browser.awaitExactly(".chips code", "0", "1");
+        open("#/clients?q=carol");
+        browser.awaitExactly("[data-label=Holds]", "report");
+        open("#/jobs");
+        browser.awaitExactly("tbody .badge", "running", "failed, exit code 3");
+        browser.click(NAMES);
+        browser.awaitText("[data-key=runs]", "1 min 30 s");
+        browser.click("#views a[href='#/nodes']");
+        browser.awaitExactly("[data-label=Health]", "healthy", "unhealthy");
+        assertThat(browser.texts("[data-label=Locks]")).containsExactly("1,200", "unknown");
+    }
+
+    @Test
+    void anOutageIsShownWithTheLastKnownLocksUntilItEnds() throws Exception {
+        Hold before = page.client("alice").lock("before").acquire();
+        open("");
+        browser.awaitExactly(NAMES, "before");
+
+        page.isDown = true;
+        browser.awaitText(".banner[data-key=unavailable]", "The <b>planted</b> outage is on.");
+        before.close();
+        var unused = page.client("alice").lock("after").acquire();
+        assertThat(browser.texts(".state")).containsExactly("Backend unavailable");
+        assertThat(browser.texts(".stale " + NAMES)).containsExactly("before");
+
+        page.isDown = false;
+        browser.awaitExactly(NAMES, "after");
+        browser.awaitExactly(".banner, .stale");
+        open("#/timeline");
+        browser.awaitText("tbody", "backend recovered");
+
+        page.server().close();
+        browser.awaitExactly(".state", "Disconnected");
+        assertThat(browser.texts(".banner[data-key=disconnected]")).hasSize(1);
+    }
+
+    @Test
+    void thePageClaimsNoMoreThanItHasRead() {
+        page.isDown = true;
+        page.isEndless = true;
+        open("");
+        browser.awaitExactly(".empty strong", "Nothing has been read yet.");
+        assertThat(browser.texts(".tile strong")).containsOnly("–");
+
+        page.isDown = false;
+        browser.awaitText(".banner[data-key=partial]", "so far, up to free/");
+        browser.awaitExactly(".empty strong", "No locks in what has been read so far.");
+
+        page.isEndless = false;
+        browser.awaitExactly(".empty strong", "No locks.");
+        browser.awaitExactly(".banner[data-key=partial]");
+    }
+
+    private void open(String fragment) {
+        browser.open(page.server().url() + fragment);
+    }
+
+    /** Makes a client and bob each hold one lock and wait for the other's. Returns the client's hold. */
+    private Hold deadlock(String client, String its, String bobs) throws InterruptedException {
+        AcquireOptions options = AcquireOptions.defaults().purpose(client);
+        Hold hold = page.client(client).lock(its).acquire(options);
+        var unused = page.client("bob").lock(bobs).acquire();
+        var unusedFirstWait = page.client(client).lock(bobs).acquireAsync(options);
+        var unusedSecondWait = page.client("bob").lock(its).acquireAsync();
+        return hold;
+    }
+
+    private static void recordFailedRun(Locker client, String name) throws InterruptedException {
+        LockName job = new LockName(name);
+        JobRun.Timing timing = new JobRun.Timing(Instant.EPOCH, Duration.ofHours(1), Duration.ofSeconds(90));
+        JobHistory history = new JobHistory(job, List.of(new JobRun(name, new FencingToken(7), 3, timing)));
+        try (Hold hold = client.lock(JobHistory.lockOf(job).value()).acquire()) {
+            hold.attach(history.encode(), Duration.ofDays(1));
+        }
+    }
+
+    private static final class IdleMember implements ShardListener {
+        @Override
+        public void gained(OwnedShard shard) {}
+
+        @Override
+        public void lost(OwnedShard shard) {}
+    }
+}
