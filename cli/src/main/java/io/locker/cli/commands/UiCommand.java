@@ -1,5 +1,6 @@
 package io.locker.cli.commands;
 
+import io.locker.cli.demo.SampleActivity;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Terminal;
@@ -32,9 +33,15 @@ final class UiCommand implements Callable<Integer> {
     @Option(names = "--allow-break", description = "Let viewers with the printed token break locks.")
     boolean allowBreak;
 
+    @Option(names = "--demo", description = "Show sample activity in a temporary directory, and allow breaking.")
+    boolean demo;
+
     @Override
     public Integer call() throws InterruptedException {
         InetSocketAddress address = address();
+        if (demo) {
+            startDemo();
+        }
         // The JDK's server otherwise lets an unfinished request occupy a thread forever.
         System.setProperty("sun.net.httpserver.maxReqTime", "10");
         System.setProperty("sun.net.httpserver.maxRspTime", "60");
@@ -43,6 +50,14 @@ final class UiCommand implements Callable<Integer> {
             serve(monitor, address);
         }
         return ExitCode.OK;
+    }
+
+    private void startDemo() throws InterruptedException {
+        if (where.at != null) {
+            throw CommandException.usage("--demo uses a temporary directory of its own; leave out --at.");
+        }
+        where.at = SampleActivity.start();
+        allowBreak = true;
     }
 
     private void serve(Monitor monitor, InetSocketAddress address) throws InterruptedException {
