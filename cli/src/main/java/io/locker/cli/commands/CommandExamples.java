@@ -25,7 +25,12 @@ final class CommandExamples {
             entry("locker watch", List.of("locker watch --every 5s orders/")),
             entry("locker jobs", List.of("locker jobs report", "locker jobs --succeeded-within 26h report backup")),
             entry("locker top", List.of("locker top --at redis://cache", "locker top --once orders/")),
-            entry("locker ui", List.of("locker ui --demo", "locker ui --at redis://cache", "locker ui --listen 8080 --allow-break")),
+            entry(
+                    "locker ui",
+                    List.of(
+                            "locker ui --demo",
+                            "locker ui --at redis://cache",
+                            "locker ui --listen 8080 --allow-break")),
             entry("locker server", List.of("locker server --data /var/lib/locker")),
             entry("locker cluster", List.of("locker cluster status --at locker://node-1")),
             entry("locker cluster status", List.of("locker cluster status --at locker://node-1")),

@@ -1,8 +1,8 @@
 package io.locker.cli.demo;
 
 import io.locker.Locker;
-import io.locker.api.AcquireOptions;
 import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;

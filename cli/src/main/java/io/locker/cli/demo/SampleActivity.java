@@ -1,11 +1,11 @@
 package io.locker.cli.demo;
 
 import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
-import io.locker.LockerOptions;
 import io.locker.api.OwnedShard;
 import io.locker.api.ShardListener;
 import io.locker.cli.support.CommandException;

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 @Tag("ci")
 @Tag("one-java")
 final class UiDemoTest extends CommandTest {
-    private static final List<String> COUNTS = List.of(
-            "\"cycles\":1,", "\"elections\":1,", "\"shardGroups\":1,", "\"failedJobs\":1}");
+    private static final List<String> COUNTS =
+            List.of("\"cycles\":1,", "\"elections\":1,", "\"shardGroups\":1,", "\"failedJobs\":1}");
 
     @Test
     void showsSampleActivityAndRemovesItsDirectory() {

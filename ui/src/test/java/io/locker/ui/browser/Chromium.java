@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
-import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.remote.RemoteWebDriver;
@@ -44,7 +44,8 @@ final class Chromium implements AutoCloseable {
     static Chromium start() throws IOException {
         Path browser = Programs.need("chromium", "chromium", "chromium-browser", "google-chrome");
         ChromeDriverService service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(Programs.need("chromedriver", "chromedriver").toFile())
+                .usingDriverExecutable(
+                        Programs.need("chromedriver", "chromedriver").toFile())
                 .usingAnyFreePort()
                 .withTimeout(START_TIMEOUT)
                 .build();

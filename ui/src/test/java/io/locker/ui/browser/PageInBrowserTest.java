@@ -137,7 +137,8 @@ final class PageInBrowserTest {
         browser.click(BREAK);
         browser.type("#login-token", "wrong", Keys.ENTER);
         browser.awaitText("#login-error", "token");
-        browser.type("#login-token", Keys.chord(Keys.CONTROL, "a"), page.server().token(), Keys.ENTER);
+        browser.type(
+                "#login-token", Keys.chord(Keys.CONTROL, "a"), page.server().token(), Keys.ENTER);
 
         browser.awaitText("#break-hold", hold.token().toString());
         browser.type("#break-reason", Keys.ENTER);
@@ -217,7 +218,8 @@ final class PageInBrowserTest {
 
     private static void awaitAsText(String selector) {
         browser.awaitText(selector, MARKUP);
-        assertThat(browser.evaluate("return document.getElementById('planted')")).isEqualTo("null");
+        assertThat(browser.evaluate("return document.getElementById('planted')"))
+                .isEqualTo("null");
         assertThat(browser.evaluate("return document.documentElement.scrollWidth <= innerWidth"))
                 .as("the page fits the window")
                 .isEqualTo("true");
