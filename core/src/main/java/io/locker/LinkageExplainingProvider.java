@@ -3,6 +3,7 @@ package io.locker;
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
+import io.locker.spi.Checkup;
 import java.util.Set;
 
 /** Adds advice to the error when a backend cannot be opened because a class or a method is missing. */
@@ -21,6 +22,11 @@ final class LinkageExplainingProvider implements BackendProvider {
     @Override
     public boolean acceptsPasswordSupplier() {
         return provider.acceptsPasswordSupplier();
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        provider.examine(request, checkup);
     }
 
     @Override

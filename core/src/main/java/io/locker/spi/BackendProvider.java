@@ -42,6 +42,18 @@ public interface BackendProvider {
     Backend open(OpenRequest request);
 
     /**
+     * Examines a backend's server and its settings, for {@code locker doctor}. Blocks for at most the request timeout
+     * per request, and creates nothing that stays. A check that the server refuses must be reported as not checked. By
+     * default, this method reports nothing.
+     *
+     * @param request the address and the settings
+     * @param checkup receives the results, and keeps those that precede an exception
+     * @throws IllegalArgumentException as for {@link #open}
+     * @throws io.locker.api.LockException if the backend cannot be reached or refuses the user; a retry is safe
+     */
+    default void examine(OpenRequest request, Checkup checkup) {}
+
+    /**
      * The arguments for opening a backend.
      *
      * @param uri the address of the backend

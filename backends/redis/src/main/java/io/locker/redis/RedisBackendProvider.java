@@ -3,6 +3,7 @@ package io.locker.redis;
 import io.locker.internal.PasswordSource;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
+import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
@@ -34,6 +35,11 @@ public final class RedisBackendProvider implements BackendProvider {
     @Override
     public boolean acceptsPasswordSupplier() {
         return true;
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        RedisExaminer.examine(request, checkup);
     }
 
     @Override

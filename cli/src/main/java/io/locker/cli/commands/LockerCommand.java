@@ -36,6 +36,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             JobsCommand.class,
             TopCommand.class,
             UiCommand.class,
+            DoctorCommand.class,
             ServerPlaceholderCommand.class,
             ClusterCommand.class,
             SchemaCommand.class,

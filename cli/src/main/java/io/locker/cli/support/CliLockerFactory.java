@@ -4,13 +4,18 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.jdbc.file.FileBackendProvider;
+import io.locker.spi.BackendProvider;
+import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.spi.Checkup;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.ServiceLoader;
+import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
@@ -43,13 +48,37 @@ public final class CliLockerFactory {
                     ExitCode.CONFIGURATION,
                     "Other processes cannot share locks in memory; use file: instead." + " address=" + uri);
         }
+        LockerOptions options =
+                new LockerOptions(lease, REQUEST_TIMEOUT, holder(), TimeSource.system()).withKeptLocks(false);
+        return connect(uri, () -> Locker.open(address, options));
+    }
+
+    /**
+     * Lets the backend examine its server. Does nothing for an unknown scheme, which {@link #open} explains.
+     *
+     * @param at as for {@link #address}
+     * @param checkup receives the results
+     * @throws CommandException if the address makes no sense
+     */
+    public static void examine(@Nullable String at, Checkup checkup) {
+        BackendUri uri = read(address(at));
+        for (BackendProvider provider : ServiceLoader.load(BackendProvider.class)) {
+            if (provider.schemes().contains(uri.scheme())) {
+                Checkup unused = connect(uri, () -> {
+                    provider.examine(new OpenRequest(uri, REQUEST_TIMEOUT, TimeSource.system()), checkup);
+                    return checkup;
+                });
+                return;
+            }
+        }
+    }
+
+    private static <T> T connect(BackendUri uri, Supplier<T> connection) {
         if (uri.scheme().matches("(redis|valkey|locker).*")) {
             Chatter.stop();
         }
-        LockerOptions options =
-                new LockerOptions(lease, REQUEST_TIMEOUT, holder(), TimeSource.system()).withKeptLocks(false);
         try {
-            return Locker.open(address, options);
+            return connection.get();
         } catch (IllegalArgumentException e) {
             throw new CommandException(ExitCode.CONFIGURATION, String.valueOf(e.getMessage()));
         } catch (BackendUnavailableException e) {

@@ -4,7 +4,7 @@ package io.locker.cli.support;
 public final class ExitCode {
     /** Success. */
     public static final int OK = 0;
-    /** A check of {@code locker jobs} failed, or an act of {@code locker demo} did not go as planned. */
+    /** A check of {@code locker jobs} or {@code doctor} failed, or an act of {@code demo} did not go as planned. */
     public static final int UNEXPECTED = 1;
     /** The command line is invalid. */
     public static final int USAGE = 64;

@@ -68,8 +68,13 @@ public final class FailureReporter {
         return failure instanceof LockException ? ExitCode.BUSY : ExitCode.INTERNAL;
     }
 
-    /** Some backends report a refused user as the reason why they are unavailable. */
-    private static boolean isNotPermitted(Throwable failure) {
+    /**
+     * Returns whether the backend refused the user. Some backends report that as the reason why they are unavailable.
+     *
+     * @param failure what was thrown
+     * @return whether the failure is a refusal
+     */
+    public static boolean isNotPermitted(Throwable failure) {
         Throwable reason = failure;
         while (reason instanceof BackendUnavailableException) {
             reason = reason.getCause();

@@ -3,6 +3,7 @@ package io.locker.jdbc.file;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
+import io.locker.spi.Checkup;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -25,6 +26,11 @@ public final class FileBackendProvider implements BackendProvider {
     @Override
     public Set<String> schemes() {
         return Set.of(SCHEME);
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        FileExaminer.examine(request.uri(), checkup);
     }
 
     @Override

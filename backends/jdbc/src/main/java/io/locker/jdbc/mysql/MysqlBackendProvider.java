@@ -5,6 +5,7 @@ import io.locker.internal.PasswordSource;
 import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
+import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
@@ -28,6 +29,11 @@ public final class MysqlBackendProvider implements BackendProvider {
     @Override
     public boolean acceptsPasswordSupplier() {
         return true;
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        MysqlExaminer.examine(request, checkup);
     }
 
     @Override

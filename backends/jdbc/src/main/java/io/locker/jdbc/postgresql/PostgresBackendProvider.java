@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.internal.PasswordSource;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
+import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
@@ -28,6 +29,11 @@ public final class PostgresBackendProvider implements BackendProvider {
     @Override
     public boolean acceptsPasswordSupplier() {
         return true;
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        PostgresExaminer.examine(request, checkup);
     }
 
     @Override

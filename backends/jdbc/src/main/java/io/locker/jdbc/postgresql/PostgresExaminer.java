@@ -1,0 +1,267 @@
+package io.locker.jdbc.postgresql;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.NotPermittedException;
+import io.locker.internal.CertificateExaminer;
+import io.locker.internal.PasswordSource;
+import io.locker.jdbc.connection.ConnectionSource.BorrowedConnection;
+import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Guarantee;
+import io.locker.spi.HostPort;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+/** Examines the server for {@code locker doctor}. It creates no schema, and changes no row. */
+final class PostgresExaminer {
+    private static final int PORT = 5432;
+    private static final int SSL_REQUEST = 80_877_103;
+
+    /** The oldest version with {@code hashtextextended}, which the functions call. */
+    private static final String OLDEST = "11";
+
+    /**
+     * The state of each standby, which is null for a user outside {@code pg_read_all_stats}. Logical replication has a
+     * database; neither it nor a backup can be promoted.
+     */
+    private static final String STANDBYS = """
+            select r.sync_state from pg_stat_replication r join pg_stat_activity a using (pid)
+            where a.datid is null and r.application_name not in ('pg_basebackup', 'pg_receivewal')""";
+
+    private static final String MISSING_RIGHTS = """
+            select needed || ' on ' || relname
+            from pg_class, unnest(array['select', 'insert', 'update', 'delete']) needed
+            where relnamespace = to_regnamespace(?) and not has_table_privilege(oid, needed)
+              and relname in ('locker_lock', 'locker_inbox', 'locker_session')
+            union all
+            select 'usage on ' || relname from pg_class
+            where relnamespace = to_regnamespace(?)
+              and case when relname = 'locker_revision' then not has_sequence_privilege(oid, 'usage') end
+            union all
+            select 'usage on the schema' where not has_schema_privilege(to_regnamespace(?)::oid, 'usage')
+            order by 1""";
+
+    private static final String MAY_CREATE = """
+            select coalesce(has_schema_privilege(to_regnamespace(?)::oid, 'create'),
+                            has_database_privilege(current_database(), 'create'))""";
+
+    private static final String UNLOGGED = """
+            select relname from pg_class
+            where relnamespace = to_regnamespace(?) and relname like 'locker%' and relpersistence = 'u'
+              and relkind in ('r', 'S')
+            order by 1""";
+
+    private final PostgresRequestSender calls;
+    private final PostgresOptions options;
+    private final String schema;
+    private final Checkup checkup;
+
+    private PostgresExaminer(PostgresRequestSender calls, PostgresOptions options, Checkup checkup) {
+        this.calls = calls;
+        this.options = options;
+        schema = PostgresSchema.quoted(options.schema());
+        this.checkup = checkup;
+    }
+
+    static void examine(OpenRequest request, Checkup checkup) {
+        PostgresAddress address = PostgresAddress.of(request.uri(), PasswordSource.of(request));
+        if (verifiesServer(address.settings())) {
+            List<HostPort> servers = address.urls().stream()
+                    .flatMap(url -> HostPort.parse(url.split("/", -1)[2], PORT).stream())
+                    .toList();
+            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
+                    .examine(servers, PostgresExaminer::requestTls);
+        }
+        PostgresRequestSender calls = new PostgresRequestSender(
+                PostgresConnector.pool(address), new PostgresErrors(address.shown()), request.requestTimeout());
+        try {
+            calls.findOutWhetherDirect();
+            new PostgresExaminer(calls, address.options(), checkup).examine();
+        } finally {
+            calls.close();
+        }
+    }
+
+    /** An expired certificate stops only a client that verifies it. */
+    private static boolean verifiesServer(Map<String, String> settings) {
+        boolean byDefault = List.of("", "true").contains(settings.getOrDefault("ssl", "false"));
+        return settings.getOrDefault("sslmode", byDefault ? "verify-full" : "").startsWith("verify-");
+    }
+
+    private static void requestTls(Socket socket) throws IOException {
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(8).putInt(8).putInt(SSL_REQUEST).array());
+        if (socket.getInputStream().read() != 'S') {
+            throw new IOException("The server does not offer TLS.");
+        }
+    }
+
+    private void examine() {
+        boolean isReadOnly = setting("transaction_read_only").equals("on");
+        if (isReadOnly) {
+            checkup.finding(
+                    Check.CONNECTION,
+                    "The server is a standby, or this user's transactions are read-only.",
+                    Guarantee.PROGRESS,
+                    "Name the primary in the address, and turn default_transaction_read_only off.");
+        } else {
+            checkup.sound(Check.CONNECTION, "The primary accepts the login.");
+        }
+        checkup.version("PostgreSQL", setting("server_version"), OLDEST);
+        examineRights();
+        examineDurability();
+        checkup.clock(this::serverTime, Guarantee.LINEARIZABLE);
+        if (!isReadOnly) {
+            examineReplication();
+            examineWakeUps();
+        }
+    }
+
+    private void examineRights() {
+        String field = " schema=" + options.schema();
+        if (texts(
+                        "select 1 from pg_class where relnamespace = to_regnamespace(?) and relname = 'locker_schema'",
+                        schema)
+                .isEmpty()) {
+            checkup.reportNotSetUp();
+            if (texts(MAY_CREATE, schema).equals(List.of("t"))) {
+                checkup.sound(Check.RIGHTS, "Locker's tables do not exist, and this user may create them." + field);
+            } else {
+                checkup.finding(
+                        Check.RIGHTS,
+                        "Locker's tables do not exist, and this user may not create them." + field,
+                        Guarantee.PROGRESS,
+                        "Have an administrator run the script that locker schema prints, with its grants.");
+            }
+            return;
+        }
+        List<String> missing = texts(MISSING_RIGHTS, schema, schema, schema);
+        if (!missing.isEmpty()) {
+            checkup.finding(
+                    Check.RIGHTS,
+                    "This user lacks privileges that a client needs." + field + " missing=" + missing,
+                    Guarantee.PROGRESS,
+                    "Run the grants at the end of the script that locker schema prints.");
+        }
+    }
+
+    /** Locker overrides {@code synchronous_commit=off}, so that setting does not count. */
+    private void examineDurability() {
+        boolean flushes = setting("fsync").equals("on");
+        if (!flushes) {
+            checkup.finding(
+                    Check.DURABILITY,
+                    "The server does not wait for the disk, so a power cut can undo grants and repeat tokens."
+                            + " fsync=off",
+                    Guarantee.DURABLE,
+                    "Set fsync = on in the server's configuration.");
+        }
+        List<String> unlogged = texts(UNLOGGED, schema);
+        if (!unlogged.isEmpty()) {
+            checkup.finding(
+                    Check.DURABILITY,
+                    "A crash or a failover empties unlogged tables. unlogged=" + unlogged,
+                    Guarantee.DURABLE,
+                    "Run ALTER TABLE ... SET LOGGED for each.");
+        } else if (flushes) {
+            checkup.sound(Check.DURABILITY, "The server writes each grant to disk before it answers. fsync=on");
+        }
+    }
+
+    private void examineReplication() {
+        List<String> standbys;
+        try {
+            standbys = texts(STANDBYS);
+        } catch (NotPermittedException | BackendUnavailableException e) {
+            checkup.notChecked(Check.REPLICATION, "The server does not reveal its standbys. detail=" + e.getMessage());
+            return;
+        }
+        String names = setting("synchronous_standby_names");
+        String commit = setting("synchronous_commit");
+        String fields = " standbys=" + standbys.size() + " synchronous_standby_names='" + names
+                + "' synchronous_commit=" + commit;
+        if (!names.isEmpty() && !commit.equals("local")) {
+            examineSynchronousStandbys(standbys, fields);
+        } else if (standbys.isEmpty()) {
+            checkup.sound(Check.REPLICATION, "No standby is connected.");
+        } else {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "A grant waits for no standby, so a failover can give a lock two holders." + fields,
+                    Guarantee.LINEARIZABLE,
+                    "Set synchronous_standby_names and synchronous_commit = on, or protect the resource with a guard.");
+        }
+    }
+
+    private void examineSynchronousStandbys(List<String> states, String fields) {
+        if (states.contains("")) {
+            checkup.notChecked(
+                    Check.REPLICATION,
+                    "Only a member of pg_read_all_stats can see which standbys are synchronous." + fields);
+        } else if (states.contains("sync") || states.contains("quorum")) {
+            checkup.sound(
+                    Check.REPLICATION,
+                    "A grant waits for a synchronous standby; promote no other." + fields + " states=" + states);
+        } else {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "A grant waits for a synchronous standby, but none is connected." + fields,
+                    Guarantee.PROGRESS,
+                    "Start the standby, or correct synchronous_standby_names.");
+        }
+    }
+
+    private void examineWakeUps() {
+        if (!options.listening()) {
+            checkup.notChecked(Check.WAKE_UPS, "The address turns wake-ups off, so waiters poll. listen=false");
+        } else if (hearsNotification()) {
+            checkup.sound(Check.WAKE_UPS, "A notification reached its listener. pooler=" + calls.arePooled());
+        } else {
+            checkup.finding(
+                    Check.WAKE_UPS,
+                    "Notifications do not reach a listener, as behind a pooler in transaction mode, so waiters poll."
+                            + " pooler=" + calls.arePooled(),
+                    Guarantee.PROMPT_WAKE_UP,
+                    "Connect directly, or set pool_mode = session. To accept polling, add listen=false to the"
+                            + " address.");
+        }
+    }
+
+    private boolean hearsNotification() {
+        BorrowedConnection listener = calls.openToKeep();
+        try {
+            return new NotificationProbe(calls, listener.connection(), "locker_doctor_" + UUID.randomUUID()).succeeds();
+        } catch (SQLException e) {
+            throw calls.errors().failed(e, false);
+        } finally {
+            listener.end(false);
+        }
+    }
+
+    private Instant serverTime() {
+        return Instant.ofEpochMilli(
+                Long.parseLong(texts("select (extract(epoch from clock_timestamp()) * 1000)::bigint")
+                        .get(0)));
+    }
+
+    private String setting(String name) {
+        return texts("select current_setting(?)", name).get(0);
+    }
+
+    /** Returns the first column of each row, with an empty text for null. */
+    private List<String> texts(String query, Object... values) {
+        return calls.ask(
+                Purpose.REQUEST,
+                (sql, lockTimeoutMillis) ->
+                        sql.all(row -> Objects.requireNonNullElse(row.getString(1), ""), query, values));
+    }
+}

@@ -1,0 +1,79 @@
+package io.locker.jdbc.mysql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.spi.Check;
+import io.locker.spi.Checkup.Status;
+import io.locker.testkit.Await;
+import io.locker.testkit.Examination;
+import io.locker.testkit.server.MariaDbLaunchConfig;
+import io.locker.testkit.server.TestCertificate;
+import io.locker.testkit.server.TestServer;
+import io.locker.testkit.server.TestServers;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code locker doctor} finds on a real MariaDB. */
+final class MariaDbExaminerTest {
+    private static Examination examine(String address) {
+        return Examination.of(new MysqlBackendProvider(), address);
+    }
+
+    private static void assertFinds(String address, String pattern) {
+        assertThat(examine(address).findings()).singleElement().asString().matches(pattern);
+    }
+
+    @Test
+    void aServerThatSkipsTheDiskIsFound() {
+        MysqlTestSchema schema = MysqlTestSchema.empty(TestServers.shared(new MariaDbLaunchConfig()));
+
+        assertFinds(schema.address(), "DURABILITY DURABLE .*innodb_flush_log_at_trx_commit=2");
+        assertThat(examine(schema.address()).isSetUp()).isFalse();
+        schema.open().close();
+        assertThat(examine(schema.address()).isSetUp()).isTrue();
+    }
+
+    @Test
+    @Tag("slow")
+    void onlyPlantedSettingsAreFound(@TempDir Path folder) {
+        TestCertificate made = TestCertificate.make(folder, "san=ip:127.0.0.1");
+        try (TestServer server = TestServers.own(new MariaDbLaunchConfig(
+                        "--log-bin=log",
+                        "--sync-binlog=1",
+                        "--innodb-flush-log-at-trx-commit=1",
+                        "--server-id=1",
+                        "--ssl-cert=" + made.certificate(),
+                        "--ssl-key=" + made.key()));
+                TestServer replica = TestServers.own(new MariaDbLaunchConfig("--server-id=2"))) {
+            MysqlTestSchema schema = MysqlTestSchema.empty(server);
+            String address = schema.address() + "?ca=" + made.certificate();
+            assertThat(examine(address).results()).hasSize(8).allMatch(result -> result.status() == Status.SOUND);
+            assertThat(Examination.of(new MysqlBackendProvider(), address, Examination.NEAR_EXPIRY)
+                            .checks(Status.FINDING))
+                    .containsExactly(Check.CLOCK, Check.CERTIFICATE, Check.CERTIFICATE);
+
+            schema.run("set global sync_binlog = 0");
+            assertFinds(address, "DURABILITY DURABLE .*sync_binlog=0");
+            schema.run("set global sync_binlog = 1", "set global binlog_format = STATEMENT");
+            assertFinds(address, "REPLICATION PROGRESS .*STATEMENT");
+            schema.run(
+                    "set global binlog_format = ROW",
+                    "create user app",
+                    "grant all on " + schema.database() + ".* to app");
+            assertThat(examine(schema.address("app")).checks(Status.NOT_CHECKED))
+                    .containsExactly(Check.REPLICATION);
+
+            MysqlTestSchema.empty(replica)
+                    .run(
+                            "change master to master_host='127.0.0.1', master_user='root', master_port="
+                                    + server.port(),
+                            "start slave");
+            Await.until(
+                    "the replica is found",
+                    () -> !examine(schema.address()).findings().isEmpty());
+            assertFinds(address, "REPLICATION LINEARIZABLE .*replicas=1");
+        }
+    }
+}

@@ -1,0 +1,172 @@
+package io.locker.jdbc.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.spi.Check;
+import io.locker.spi.Checkup.Status;
+import io.locker.testkit.Await;
+import io.locker.testkit.Examination;
+import io.locker.testkit.server.PgBouncerLaunchConfig;
+import io.locker.testkit.server.PostgresLaunchConfig;
+import io.locker.testkit.server.TestCertificate;
+import io.locker.testkit.server.TestServer;
+import io.locker.testkit.server.TestServers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code locker doctor} finds on a real PostgreSQL. */
+final class PostgresExaminerTest {
+    private static final PostgresLaunchConfig SOUND = new PostgresLaunchConfig(List.of(), 0);
+
+    private static Examination examine(String address) {
+        return Examination.of(new PostgresBackendProvider(), address);
+    }
+
+    /** Skips the probe for wake-ups, which has a time limit of its own. */
+    private static List<String> findings(PostgresTestSchema schema) {
+        return examine(schema.address("listen=false")).findings();
+    }
+
+    private static void set(PostgresTestSchema schema, String setting, String value) {
+        schema.run("alter system set " + setting + " = '" + value + "'", "select pg_reload_conf()");
+        Await.until("the setting applies", () -> schema.look("show " + setting).equals(List.of(value)));
+    }
+
+    @Test
+    void onlyPlantedSettingsAreFound() {
+        try (TestServer server = TestServers.own(SOUND)) {
+            PostgresTestSchema schema = PostgresTestSchema.on(server);
+            set(schema, "synchronous_commit", "off");
+            Await.until(
+                    "all checks are sound",
+                    () -> examine(schema.address())
+                            .checks(Status.SOUND)
+                            .equals(List.of(
+                                    Check.CONNECTION,
+                                    Check.VERSION,
+                                    Check.RIGHTS,
+                                    Check.DURABILITY,
+                                    Check.REPLICATION,
+                                    Check.WAKE_UPS,
+                                    Check.CLOCK)));
+            assertThat(findings(schema)).isEmpty();
+            assertThat(examine(schema.address("listen=false")).isSetUp()).isFalse();
+            assertThat(schema.look("select nspname from pg_namespace")).doesNotContain(schema.schema());
+
+            set(schema, "fsync", "off");
+            schema.open().close();
+            schema.run("alter table SCHEMA.locker_inbox set unlogged");
+
+            assertThat(examine(schema.address("listen=false")).isSetUp()).isTrue();
+            assertThat(findings(schema))
+                    .hasSize(2)
+                    .anyMatch(finding -> finding.matches("DURABILITY DURABLE .*fsync=off"))
+                    .anyMatch(finding -> finding.matches("DURABILITY DURABLE .*locker_inbox.*"));
+        }
+    }
+
+    @Test
+    void missingPrivilegesAreNamed() {
+        try (PostgresTestSchema schema = PostgresTestSchema.shared()) {
+            schema.run("create role SCHEMA login");
+            String address = schema.address("listen=false").replaceFirst("//[^/]*@", "//" + schema.schema() + "@");
+            assertThat(examine(address).findings()).anyMatch(finding -> finding.matches("RIGHTS .*may not create.*"));
+
+            schema.open().close();
+            schema.run("grant select, insert, update on all tables in schema SCHEMA to SCHEMA");
+            assertThat(examine(address).findings())
+                    .filteredOn(finding -> finding.startsWith("RIGHTS"))
+                    .singleElement()
+                    .asString()
+                    .contains("delete on locker_lock", "usage on locker_revision", "usage on the schema")
+                    .doesNotContain("select on");
+
+            schema.run(
+                    "grant usage on schema SCHEMA to SCHEMA",
+                    "grant delete on all tables in schema SCHEMA to SCHEMA",
+                    "grant usage on all sequences in schema SCHEMA to SCHEMA");
+            assertThat(examine(address).checks(Status.FINDING)).doesNotContain(Check.RIGHTS);
+            schema.run("drop owned by SCHEMA", "drop role SCHEMA");
+        }
+    }
+
+    @Test
+    void aPoolerLosesWakeUpsOnlyInTransactionMode() {
+        try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN);
+                TestServer transactions = TestServers.own(PgBouncerLaunchConfig.inFrontOf(server));
+                TestServer sessions = TestServers.own(new PgBouncerLaunchConfig(server.port(), 4, "session"))) {
+            assertThat(examine(transactions.url()).findings())
+                    .anyMatch(finding -> finding.matches("WAKE_UPS PROMPT_WAKE_UP .*pooler=true"));
+            Await.until(
+                    "a wake-up arrives",
+                    () -> examine(sessions.url()).checks(Status.SOUND).contains(Check.WAKE_UPS));
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    @Tag("one-java")
+    void aStandbyMustBeSynchronous() {
+        try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
+                TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
+            PostgresTestSchema schema = PostgresTestSchema.on(primary);
+            schema.run("create role app login");
+            String asApp = schema.address("listen=false").replace("postgres@", "app@");
+            awaitStandbys(schema, List.of("async"));
+            assertThat(examine(asApp).findings())
+                    .anyMatch(finding -> finding.matches("REPLICATION LINEARIZABLE .*standbys=1.*"));
+            assertThat(examine(standby.url()).checks(Status.FINDING)).contains(Check.CONNECTION);
+
+            set(schema, "synchronous_standby_names", "*");
+            awaitStandbys(schema, List.of("sync"));
+            assertThat(examine(schema.address("listen=false")).checks(Status.SOUND))
+                    .contains(Check.REPLICATION);
+            assertThat(examine(asApp).checks(Status.NOT_CHECKED)).contains(Check.REPLICATION);
+
+            set(schema, "synchronous_standby_names", "absent");
+            awaitStandbys(schema, List.of("async"));
+            assertThat(findings(schema)).anyMatch(finding -> finding.startsWith("REPLICATION PROGRESS"));
+
+            set(schema, "synchronous_commit", "local");
+            assertThat(findings(schema)).anyMatch(finding -> finding.startsWith("REPLICATION LINEARIZABLE"));
+        }
+    }
+
+    private static void awaitStandbys(PostgresTestSchema schema, List<String> states) {
+        Await.until(
+                "the standby streams",
+                () -> schema.look("select sync_state from pg_stat_replication where state = 'streaming'")
+                        .equals(states));
+    }
+
+    @Test
+    @Tag("ci")
+    void aCertificateNearItsEndIsFound(@TempDir Path folder) throws IOException {
+        TestCertificate made = TestCertificate.make(folder, "san=ip:127.0.0.1");
+        try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
+            PostgresTestSchema schema = PostgresTestSchema.on(server);
+            for (Path file : List.of(made.certificate(), made.key())) {
+                // The server must own its key, so it writes the files itself.
+                schema.run("copy (select '" + Base64.getEncoder().encodeToString(Files.readAllBytes(file))
+                        + "') to program 'umask 077; base64 -d >" + file.getFileName() + "'");
+            }
+            set(schema, "ssl", "on");
+            String address = schema.address("listen=false", "ca=" + made.certificate());
+
+            assertThat(examine(address).checks(Status.SOUND))
+                    .filteredOn(Check.CERTIFICATE::equals)
+                    .hasSize(2);
+            assertThat(Examination.of(new PostgresBackendProvider(), address, Examination.NEAR_EXPIRY)
+                            .findings())
+                    .anyMatch(finding -> finding.matches("CERTIFICATE .*expires soon. server=127.0.0.1:.*"))
+                    .anyMatch(finding -> finding.matches("CERTIFICATE .*expires soon. parameter=ca .*"))
+                    .anyMatch(finding -> finding.startsWith("CLOCK LINEARIZABLE"));
+        }
+    }
+}

@@ -1,0 +1,269 @@
+package io.locker.redis;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.internal.CertificateExaminer;
+import io.locker.internal.PasswordSource;
+import io.locker.redis.RedisAddress.Settings;
+import io.locker.redis.RedisPrimaryFinder.FoundPrimary;
+import io.locker.redis.RedisReplicaAck.Confirmation;
+import io.locker.redis.RedisSubscription.Kind;
+import io.locker.redis.RedisSubscription.PublishedMessage;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Guarantee;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Examines the primary for {@code locker doctor}. It writes no key. */
+final class RedisExaminer {
+    private static final int FULL_PERCENT = 90;
+    private static final String DURABLE_SETTINGS =
+            "Set appendonly yes, appendfsync always and no-appendfsync-on-rewrite no, or protect the resource with a"
+                    + " guard.";
+
+    private final OpenRequest request;
+    private final Settings settings;
+    private final RedisKeys keys;
+    private final FoundPrimary primary;
+    private final Checkup checkup;
+
+    private RedisExaminer(OpenRequest request, Settings settings, FoundPrimary primary, Checkup checkup) {
+        this.request = request;
+        this.settings = settings;
+        keys = new RedisKeys(settings.keyPrefix(), settings.prefix());
+        this.primary = primary;
+        this.checkup = checkup;
+    }
+
+    static void examine(OpenRequest request, Checkup checkup) {
+        RedisAddress address = RedisAddress.of(request.uri(), PasswordSource.of(request));
+        Duration timeout = request.requestTimeout();
+        if (address.tls() != null) {
+            new CertificateExaminer(request.uri(), timeout, checkup)
+                    .examine(address.nodes(), CertificateExaminer.Preamble.NONE);
+        }
+        Settings settings = address.settings();
+        try (RedisConnector network =
+                new RedisConnector(address.tls(), RedisOptions.defaults(), timeout, request.time())) {
+            RedisPrimaryFinder finder = new RedisPrimaryFinder(
+                    allowingEviction(address),
+                    new RedisKeys(settings.keyPrefix(), settings.prefix()),
+                    network,
+                    new Confirmation(0, timeout),
+                    request.time());
+            FoundPrimary primary = finder.find(request.time().nanos() + timeout.toNanos());
+            new RedisExaminer(request, settings, primary, checkup).examine(finder);
+        }
+    }
+
+    /** A client refuses a server that evicts, which would hide all other findings. */
+    private static RedisAddress allowingEviction(RedisAddress address) {
+        Settings given = address.settings();
+        return new RedisAddress(
+                address.nodes(),
+                address.login(),
+                address.primary(),
+                address.sentinelLogin(),
+                address.tls(),
+                address.database(),
+                new Settings(given.keyPrefix(), given.prefix(), given.replicas(), given.confirmWithin(), true));
+    }
+
+    private void examine(RedisPrimaryFinder finder) {
+        checkup.sound(
+                Check.CONNECTION,
+                "The primary accepts the login. server=" + primary.server().node());
+        if (fact("redis_version").isEmpty()) {
+            List.of(Check.VERSION, Check.DURABILITY, Check.REPLICATION, Check.CAPACITY)
+                    .forEach(check -> checkup.notChecked(check, "Redis does not answer INFO for this user."));
+        } else {
+            boolean isValkey = !fact("valkey_version").isEmpty();
+            checkup.version(isValkey ? "Valkey" : "Redis", fact(isValkey ? "valkey_version" : "redis_version"), "");
+            examineDurability();
+            examineReplication();
+            examineMemory();
+        }
+        examineClock();
+        try (RedisSubscription subscription = new RedisSubscription(finder.findForSubscription(deadline()))) {
+            examineWakeUps(subscription);
+        }
+        if (askIfAllowed(new RedisRequest("EXISTS").add(keys.revision()))
+                .filter(reply -> reply.isNumber(0))
+                .isPresent()) {
+            checkup.reportNotSetUp();
+        }
+    }
+
+    private void examineDurability() {
+        if (fact("aof_enabled").equals("0")) {
+            checkup.finding(
+                    Check.DURABILITY,
+                    "Redis keeps no log, so a restart forgets grants, and a lock can have two holders. appendonly=no",
+                    Guarantee.DURABLE,
+                    DURABLE_SETTINGS);
+            return;
+        }
+        String sync = setting("appendfsync");
+        String skips = setting("no-appendfsync-on-rewrite");
+        String fields = " appendfsync=" + sync + " no-appendfsync-on-rewrite=" + skips;
+        if (sync.isEmpty() || skips.isEmpty() || !primary.server().writesLog()) {
+            checkup.notChecked(
+                    Check.DURABILITY,
+                    "Redis does not reveal whether it waits for the disk; that needs CONFIG GET and INFO persistence.");
+        } else if (sync.equals("always") && skips.equals("no")) {
+            checkup.sound(Check.DURABILITY, "Redis writes each grant to disk before it answers.");
+        } else {
+            checkup.finding(
+                    Check.DURABILITY,
+                    "Redis answers before a grant is on disk, so a power cut can undo it." + fields,
+                    Guarantee.DURABLE,
+                    DURABLE_SETTINGS);
+        }
+    }
+
+    private void examineReplication() {
+        long replicas = number("connected_slaves");
+        String fields = " replicas=" + replicas + " wait=" + settings.replicas();
+        if (replicas < 0) {
+            checkup.notChecked(Check.REPLICATION, "Redis does not reveal its replicas.");
+        } else if (settings.replicas() < replicas) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "A grant does not wait for all replicas, so a failover can give a lock two holders." + fields,
+                    Guarantee.LINEARIZABLE,
+                    "Add wait=" + replicas + " to the address, or protect the resource with a guard.");
+        } else if (settings.replicas() > replicas) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "A grant waits for more replicas than are connected, so every acquire fails." + fields,
+                    Guarantee.PROGRESS,
+                    "Start the missing replicas, or lower wait in the address.");
+        } else {
+            checkup.sound(
+                    Check.REPLICATION,
+                    replicas == 0 ? "No replica is connected." : "A grant waits for all replicas." + fields);
+        }
+    }
+
+    private void examineMemory() {
+        String policy = fact("maxmemory_policy");
+        long limit = number("maxmemory");
+        String fields = " maxmemory-policy=" + policy + " maxmemory=" + fact("maxmemory");
+        if (policy.isEmpty()) {
+            checkup.notChecked(Check.CAPACITY, "Redis does not reveal its eviction policy.");
+        } else if (!policy.equals("noeviction")) {
+            checkup.finding(
+                    Check.CAPACITY,
+                    "Redis evicts keys at its memory limit, and an evicted lock can get a second holder." + fields,
+                    Guarantee.LINEARIZABLE,
+                    "Set maxmemory-policy noeviction. If a hosted service fixes the policy, add allowEviction=true to"
+                            + " the address, and protect the resource with a guard.");
+        } else if (limit > 0 && number("used_memory") * 100 >= limit * FULL_PERCENT) {
+            checkup.finding(
+                    Check.CAPACITY,
+                    "Redis is near its memory limit, at which it refuses new locks." + fields + " used_memory="
+                            + fact("used_memory"),
+                    Guarantee.PROGRESS,
+                    "Raise maxmemory, or delete other data.");
+        } else {
+            checkup.sound(Check.CAPACITY, "Redis evicts no keys." + fields);
+        }
+    }
+
+    private void examineClock() {
+        if (askIfAllowed(new RedisRequest("TIME")).isEmpty()) {
+            checkup.notChecked(Check.CLOCK, "Redis does not answer TIME for this user.");
+        } else {
+            checkup.clock(this::serverTime, Guarantee.TOKENS_INCREASE);
+        }
+    }
+
+    private Instant serverTime() {
+        try {
+            RedisReply time = ask(new RedisRequest("TIME"));
+            return Instant.ofEpochSecond(
+                    Long.parseLong(time.at(0).text()), Long.parseLong(time.at(1).text()) * 1_000);
+        } catch (RedisErrorReplyException e) {
+            throw RedisErrors.refused(e, primary.server().node());
+        }
+    }
+
+    private void examineWakeUps(RedisSubscription subscription) {
+        String channel = keys.channel("doctor-" + UUID.randomUUID());
+        String failure;
+        try {
+            subscription.subscribe(channel);
+            failure = awaitMessage(subscription, Kind.SUBSCRIBED);
+            if (failure.isEmpty()) {
+                String publish = primary.server().hasShardedChannels() ? "SPUBLISH" : "PUBLISH";
+                RedisReply unused = ask(new RedisRequest(publish, channel, "doctor"));
+                failure = awaitMessage(subscription, Kind.MESSAGE);
+            }
+        } catch (RedisErrorReplyException e) {
+            failure = e.said();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new BackendUnavailableException("The examination was interrupted.", e);
+        }
+        if (failure.isEmpty()) {
+            checkup.sound(Check.WAKE_UPS, "A published message reached its subscriber.");
+        } else {
+            checkup.finding(
+                    Check.WAKE_UPS,
+                    "A published message did not reach its subscriber. detail=" + failure,
+                    Guarantee.PROMPT_WAKE_UP,
+                    "Let this user publish and subscribe on " + keys.channels() + "*, and use no proxy without"
+                            + " pub/sub.");
+        }
+    }
+
+    /** Returns what went wrong; empty if the expected message came. */
+    private String awaitMessage(RedisSubscription subscription, Kind expected) throws InterruptedException {
+        PublishedMessage message = subscription.next(request.requestTimeout().toMillis());
+        if (message != null && message.kind() == expected) {
+            return "";
+        }
+        return message == null || message.text().isEmpty() ? "no message within the request timeout" : message.text();
+    }
+
+    private String fact(String name) {
+        return primary.server().facts().getOrDefault(name, "");
+    }
+
+    /** Returns a number from INFO; -1 if there is none. */
+    private long number(String name) {
+        return fact(name).matches("[0-9]{1,16}") ? Long.parseLong(fact(name)) : -1;
+    }
+
+    /** Returns a setting; empty if the server does not reveal it. */
+    private String setting(String name) {
+        return askIfAllowed(new RedisRequest("CONFIG", "GET", name))
+                .filter(reply -> reply.isList() && reply.list().size() == 2)
+                .map(reply -> reply.at(1).text())
+                .orElse("");
+    }
+
+    private Optional<RedisReply> askIfAllowed(RedisRequest command) {
+        try {
+            return Optional.of(ask(command));
+        } catch (RedisErrorReplyException refused) {
+            return Optional.empty();
+        }
+    }
+
+    private RedisReply ask(RedisRequest command) throws RedisErrorReplyException {
+        try {
+            return new RedisReply(primary.wire().ask(command, deadline()));
+        } catch (BrokenConnectionException e) {
+            throw RedisErrors.unreachable(e, primary.server().node());
+        }
+    }
+
+    private long deadline() {
+        return request.time().nanos() + request.requestTimeout().toNanos();
+    }
+}

@@ -1,0 +1,99 @@
+package io.locker.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.spi.Check;
+import io.locker.spi.Checkup.Status;
+import io.locker.testkit.Await;
+import io.locker.testkit.Examination;
+import io.locker.testkit.server.RedisLaunchConfig;
+import io.locker.testkit.server.TestServer;
+import io.locker.testkit.server.TestServers;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What {@code locker doctor} finds on a real Redis. */
+final class RedisExaminerTest {
+    private static final RedisLaunchConfig SOUND =
+            RedisLaunchConfig.PLAIN.with("--appendonly", "yes", "--appendfsync", "always");
+
+    private static Examination examine(String address) {
+        return Examination.of(new RedisBackendProvider(), address);
+    }
+
+    private static void assertFinds(String address, String pattern) {
+        assertThat(examine(address).findings()).singleElement().asString().matches(pattern);
+    }
+
+    @Test
+    void aSoundServerHasNoFindingsAndGetsNoKey() {
+        try (TestServer server = TestServers.own(SOUND);
+                RedisConsole console = RedisConsole.of(server.port())) {
+            Examination examination = examine(server.url());
+
+            assertThat(examination.results()).hasSize(7).allMatch(result -> result.status() == Status.SOUND);
+            assertThat(examination.isSetUp()).isFalse();
+            assertThat(console.keys("*")).isEmpty();
+            assertThat(Examination.of(new RedisBackendProvider(), server.url(), Duration.ofHours(1))
+                            .findings())
+                    .singleElement()
+                    .asString()
+                    .startsWith("CLOCK TOKENS_INCREASE");
+        }
+    }
+
+    @Test
+    void eachPlantedSettingIsFound() {
+        try (TestServer server = TestServers.own(SOUND);
+                RedisConsole console = RedisConsole.of(server.port())) {
+            for (List<String> planted : List.of(
+                    List.of("appendfsync", "everysec", "always", "DURABILITY DURABLE .*appendfsync=everysec.*"),
+                    List.of("no-appendfsync-on-rewrite", "yes", "no", "DURABILITY DURABLE .*rewrite=yes"),
+                    List.of("maxmemory-policy", "volatile-lru", "noeviction", "CAPACITY LINEARIZABLE .*volatile-lru.*"),
+                    List.of("maxmemory", "1", "0", "CAPACITY PROGRESS .*"),
+                    List.of("appendonly", "no", "no", "DURABILITY DURABLE .*appendonly=no"))) {
+                console.ask("CONFIG", "SET", planted.get(0), planted.get(1));
+                assertFinds(server.url(), planted.get(3));
+                console.ask("CONFIG", "SET", planted.get(0), planted.get(2));
+            }
+        }
+    }
+
+    @Test
+    void waitMustMatchTheNumberOfReplicas() {
+        try (TestServer primary = TestServers.own(SOUND.with("--repl-diskless-sync-delay", "0"));
+                TestServer replica = TestServers.own(RedisLaunchConfig.PLAIN);
+                RedisConsole console = RedisConsole.of(primary.port());
+                RedisConsole follower = RedisConsole.of(replica.port())) {
+            assertFinds(primary.url() + "?wait=1", "REPLICATION PROGRESS .*replicas=0 wait=1");
+
+            follower.ask("REPLICAOF", "127.0.0.1", Integer.toString(primary.port()));
+            Await.until(
+                    "the replica is connected",
+                    () -> console.fact("replication", "connected_slaves").equals("1"));
+
+            assertFinds(primary.url(), "REPLICATION LINEARIZABLE .*replicas=1 wait=0");
+            assertThat(examine(primary.url() + "?wait=1").findings()).isEmpty();
+        }
+    }
+
+    @Test
+    void whatTheUserMayNotSeeIsNotChecked() {
+        try (TestServer server = TestServers.own(SOUND);
+                RedisConsole console = RedisConsole.of(server.port())) {
+            String address = server.url().replace("//", "//app:secret@");
+            console.ask("ACL", "SETUSER", "app", "on", ">secret", "~*", "&*", "+@all", "-config");
+            assertThat(examine(address).checks(Status.NOT_CHECKED)).containsExactly(Check.DURABILITY);
+
+            console.ask("ACL", "SETUSER", "app", "-info", "-time");
+            assertThat(examine(address).checks(Status.SOUND)).containsExactly(Check.CONNECTION, Check.WAKE_UPS);
+            assertThat(examine(address).findings()).isEmpty();
+
+            console.ask("ACL", "SETUSER", "app", "-publish");
+            assertFinds(address, "WAKE_UPS PROMPT_WAKE_UP .*NOPERM.*");
+            console.ask("ACL", "SETUSER", "app", "+publish", "resetchannels");
+            assertFinds(address, "WAKE_UPS PROMPT_WAKE_UP .*NOPERM.*");
+        }
+    }
+}

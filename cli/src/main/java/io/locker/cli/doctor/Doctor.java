@@ -1,0 +1,129 @@
+package io.locker.cli.doctor;
+
+import io.locker.Locker;
+import io.locker.api.LockException;
+import io.locker.cli.support.CliLockerFactory;
+import io.locker.cli.support.ExitCode;
+import io.locker.cli.support.FailureReporter;
+import io.locker.cli.support.WaitAndRetryPolicy;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Checkup.Result;
+import io.locker.spi.Guarantee;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One run of all checks: first the backend's own, then the trial with two clients. */
+public final class Doctor {
+    private static final Duration LEASE = Duration.ofSeconds(30);
+
+    /** The checks that every report lists, if only as not checked. */
+    private static final List<Check> ALWAYS_LISTED = List.of(
+            Check.CONNECTION,
+            Check.VERSION,
+            Check.RIGHTS,
+            Check.DURABILITY,
+            Check.REPLICATION,
+            Check.CLOCK,
+            Check.ACQUIRE,
+            Check.HAND_OVER);
+
+    private final @Nullable String at;
+
+    /** Repeats only what fails because this machine is overloaded. */
+    private final WaitAndRetryPolicy retries = new WaitAndRetryPolicy(Duration.ZERO, true);
+
+    private Checkup checkup = new Checkup(Clock.systemUTC());
+    private Check running = Check.CONNECTION;
+
+    /**
+     * Prepares a run.
+     *
+     * @param at the address that the user gave; null for the default
+     */
+    public Doctor(@Nullable String at) {
+        this.at = at;
+    }
+
+    /**
+     * Runs the checks. A backend that cannot be used is a finding.
+     *
+     * @param scratchName the lock for the trial
+     * @param mayCreate whether the trial may create tables, topics and the like, which stay
+     * @return the report
+     * @throws io.locker.cli.support.CommandException if the address is invalid
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public DoctorReport run(String scratchName, boolean mayCreate) throws InterruptedException {
+        int failureCode = ExitCode.OK;
+        try {
+            Checkup unused = retry(this::examine);
+            if (checkup.isSetUp() || mayCreate) {
+                tryLock(scratchName);
+            } else {
+                fillIn(
+                        List.of(Check.CONNECTION, Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
+                        "Locker has not been used at this address; add --create to set it up and try a lock.");
+            }
+            fillIn(ALWAYS_LISTED, "This backend does not reveal that to a client.");
+        } catch (LockException e) {
+            failureCode = reportFailure(e);
+            fillIn(ALWAYS_LISTED, "The backend could not be used.");
+        }
+        return new DoctorReport(
+                CliLockerFactory.displayAddress(at), CliLockerFactory.address(at), checkup.results(), failureCode);
+    }
+
+    private Checkup examine() {
+        checkup = new Checkup(Clock.systemUTC());
+        CliLockerFactory.examine(at, checkup);
+        return checkup;
+    }
+
+    private void tryLock(String name) throws InterruptedException {
+        running = has(Check.CONNECTION) ? Check.ACQUIRE : Check.CONNECTION;
+        try (Locker first = retry(() -> CliLockerFactory.open(at, LEASE));
+                Locker second = retry(() -> CliLockerFactory.open(at, LEASE))) {
+            if (!has(Check.CONNECTION)) {
+                checkup.sound(Check.CONNECTION, "A client opened the backend.");
+            }
+            LockTrial trial = new LockTrial(name, checkup);
+            running = Check.ACQUIRE;
+            trial.measureAcquire(first);
+            running = Check.HAND_OVER;
+            trial.measureHandOver(first, second);
+            if (!has(Check.RIGHTS)) {
+                checkup.sound(Check.RIGHTS, "This user may take, await and release a lock. name=" + name);
+            }
+        }
+    }
+
+    private <T> T retry(Supplier<T> call) throws InterruptedException {
+        return retries.retryUntilDeadline(call, end -> {});
+    }
+
+    /** Returns the exit code. */
+    private int reportFailure(LockException failure) {
+        boolean isRefusal = FailureReporter.isNotPermitted(failure);
+        checkup.finding(
+                isRefusal ? Check.RIGHTS : running,
+                String.valueOf(failure.getMessage()),
+                Guarantee.PROGRESS,
+                isRefusal
+                        ? "Check the login, and grant the permissions that the backend's page lists. If the user may"
+                                + " take only certain locks, add --prefix."
+                        : "Check the address, the login and the server. The backend's page explains its errors.");
+        return isRefusal ? ExitCode.NOT_PERMITTED : ExitCode.UNAVAILABLE;
+    }
+
+    private void fillIn(List<Check> checks, String reason) {
+        checks.stream().filter(check -> !has(check)).forEach(check -> checkup.notChecked(check, reason));
+    }
+
+    private boolean has(Check check) {
+        return checkup.results().stream().map(Result::check).anyMatch(check::equals);
+    }
+}

@@ -1,0 +1,120 @@
+package io.locker.cli.doctor;
+
+import io.locker.cli.support.ArgumentRedactor;
+import io.locker.cli.support.ExitCode;
+import io.locker.cli.support.Json;
+import io.locker.cli.support.SafeText;
+import io.locker.spi.Checkup.Result;
+import io.locker.spi.Checkup.Status;
+import io.locker.spi.Guarantee;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The results of {@code locker doctor}, as text, as JSON and as an exit code. */
+public final class DoctorReport {
+    private static final String ROW = "%-11s  %-11s  %s";
+
+    private final String shownAddress;
+    private final String secretAddress;
+    private final List<Result> results;
+    private final int failureCode;
+
+    /**
+     * Creates a report.
+     *
+     * @param shownAddress the address without secrets
+     * @param secretAddress the address as given, which is removed from any detail that quotes it
+     * @param failureCode the exit code if the backend could not be used, and otherwise 0
+     */
+    DoctorReport(String shownAddress, String secretAddress, List<Result> results, int failureCode) {
+        this.shownAddress = shownAddress;
+        this.secretAddress = secretAddress;
+        this.results = List.copyOf(results);
+        this.failureCode = failureCode;
+    }
+
+    /**
+     * Returns the exit code.
+     *
+     * @return 0 without findings, 69 or 77 if the backend could not be used, and otherwise 1
+     */
+    public int exitCode() {
+        if (failureCode != ExitCode.OK) {
+            return failureCode;
+        }
+        return count(Status.FINDING) == 0 ? ExitCode.OK : ExitCode.UNEXPECTED;
+    }
+
+    /**
+     * Returns the report for people.
+     *
+     * @return lines that are safe on a terminal
+     */
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        for (Result result : results) {
+            String status = switch (result.status()) {
+                case SOUND -> "sound";
+                case FINDING -> "FINDING";
+                case NOT_CHECKED -> "not checked";
+            };
+            lines.add(ROW.formatted(status, word(result.check()), detail(result)));
+            result.weakens().ifPresent(guarantee -> {
+                lines.add(ROW.formatted("", "", "Weakens: " + describe(guarantee)));
+                lines.add(ROW.formatted("", "", "Fix: " + result.fix()));
+            });
+        }
+        lines.add("");
+        lines.add("findings=" + count(Status.FINDING) + " notChecked=" + count(Status.NOT_CHECKED) + " address="
+                + shownAddress);
+        return lines.stream().map(SafeText::of).toList();
+    }
+
+    /**
+     * Returns the report for scripts.
+     *
+     * @return one JSON object
+     */
+    public String json() {
+        return new Json()
+                .string("address", shownAddress)
+                .number("findings", count(Status.FINDING))
+                .number("notChecked", count(Status.NOT_CHECKED))
+                .array("results", results.stream().map(this::json).toList())
+                .toString();
+    }
+
+    private String json(Result result) {
+        Json json = new Json()
+                .string("check", word(result.check()))
+                .string("status", word(result.status()))
+                .string("detail", detail(result));
+        result.weakens()
+                .ifPresent(guarantee -> json.string("weakens", word(guarantee)).string("fix", result.fix()));
+        return json.toString();
+    }
+
+    private String detail(Result result) {
+        return ArgumentRedactor.redact(result.detail(), secretAddress).replace('\n', ' ');
+    }
+
+    private long count(Status status) {
+        return results.stream().filter(result -> result.status() == status).count();
+    }
+
+    private static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Uses the words of docs/guarantees.md. */
+    private static String describe(Guarantee guarantee) {
+        return switch (guarantee) {
+            case LINEARIZABLE -> "promise 1, grants are linearizable";
+            case TOKENS_INCREASE -> "promise 2, tokens increase";
+            case DURABLE -> "grants are durable";
+            case PROMPT_WAKE_UP -> "a waiter learns of a change at once";
+            case PROGRESS -> "progress; clients cannot take or keep locks on a backend that they cannot use";
+        };
+    }
+}

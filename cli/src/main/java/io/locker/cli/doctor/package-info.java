@@ -1,0 +1,5 @@
+/** {@code locker doctor}: examines a backend, tries a lock on it, and reports the results. */
+@NullMarked
+package io.locker.cli.doctor;
+
+import org.jspecify.annotations.NullMarked;

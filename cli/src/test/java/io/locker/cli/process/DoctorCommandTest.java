@@ -1,0 +1,32 @@
+package io.locker.cli.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.testkit.server.TestServers;
+import org.junit.jupiter.api.Test;
+
+/** {@code locker doctor} as a process. The tests of each backend plant its misconfigurations. */
+final class DoctorCommandTest extends CommandTest {
+    @Test
+    void aStoreIsCreatedOnlyOnRequest() {
+        TestProcess looking = locker("doctor");
+        assertThat(looking.exitCode()).as(looking::err).isEqualTo(looking.out().contains("FINDING") ? 1 : 0);
+        assertThat(looking.out()).containsPattern("not checked +acquire .*--create");
+        assertThat(directory.resolve("locks")).doesNotExist();
+
+        TestProcess trying = locker("doctor", "--create", "--json");
+        assertThat(trying.exitCode()).as(trying::err).isEqualTo(looking.exitCode());
+        assertThat(trying.out()).contains("{\"check\":\"hand-over\",\"status\":\"sound\"");
+    }
+
+    @Test
+    void anUnreachableServerIsAFindingWithoutThePassword() {
+        TestProcess doctor =
+                locker("doctor", "--at", "postgresql://app:hunter2@127.0.0.1:" + TestServers.freePort() + "/db");
+
+        assertThat(doctor.exitCode()).as(doctor::err).isEqualTo(69);
+        assertThat(doctor.out() + doctor.err())
+                .startsWith("FINDING      connection")
+                .doesNotContain("hunter2", "sound");
+    }
+}

@@ -1,0 +1,27 @@
+package io.locker.spi;
+
+/** What a {@link Checkup} looks at, in the order of a report. Later versions may add constants. */
+public enum Check {
+    /** Whether a client can connect and log in. */
+    CONNECTION,
+    /** Whether the server is recent enough. */
+    VERSION,
+    /** Whether the user may do what a client needs to do. */
+    RIGHTS,
+    /** Whether a confirmed grant survives a crash or a power cut. */
+    DURABILITY,
+    /** Whether a confirmed grant survives a failover, and whether the replicas are healthy. */
+    REPLICATION,
+    /** Whether the server has room for locks, and keeps them when it runs out of room. */
+    CAPACITY,
+    /** Whether wake-ups reach a waiter. */
+    WAKE_UPS,
+    /** Whether the server's clock agrees with the client's. */
+    CLOCK,
+    /** Whether the certificates stay valid. */
+    CERTIFICATE,
+    /** Whether a client can take a free lock. */
+    ACQUIRE,
+    /** Whether a released lock passes to a waiting client. */
+    HAND_OVER
+}

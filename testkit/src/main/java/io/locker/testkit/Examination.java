@@ -1,0 +1,74 @@
+package io.locker.testkit;
+
+import io.locker.spi.BackendProvider;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Checkup.Result;
+import io.locker.spi.Checkup.Status;
+import io.locker.spi.TimeSource;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What a backend reports to {@code locker doctor}, in forms that a test can compare.
+ *
+ * @param results the results
+ * @param isSetUp whether a lock would create nothing that stays
+ */
+public record Examination(List<Result> results, boolean isSetUp) {
+    /** A {@code TestCertificate} lasts 90 days, so it expires soon for a clock that is this far ahead. */
+    public static final Duration NEAR_EXPIRY = Duration.ofDays(85);
+
+    /**
+     * Examines a backend.
+     *
+     * @param provider the backend's provider
+     * @param address the address
+     * @return the examination
+     */
+    public static Examination of(BackendProvider provider, String address) {
+        return of(provider, address, Duration.ZERO);
+    }
+
+    /**
+     * Examines a backend from a machine whose wall clock is ahead.
+     *
+     * @param provider the backend's provider
+     * @param address the address
+     * @param ahead the error of the clock
+     * @return the examination
+     */
+    public static Examination of(BackendProvider provider, String address, Duration ahead) {
+        Checkup checkup = new Checkup(Clock.offset(Clock.systemUTC(), ahead));
+        provider.examine(new OpenRequest(BackendUri.parse(address), Await.SOON, TimeSource.system()), checkup);
+        return new Examination(checkup.results(), checkup.isSetUp());
+    }
+
+    /**
+     * Returns the findings.
+     *
+     * @return for each finding, its check, its guarantee and its detail, such as {@code DURABILITY DURABLE The...}
+     */
+    public List<String> findings() {
+        return results.stream()
+                .filter(result -> result.status() == Status.FINDING)
+                .map(result -> result.check() + " " + result.weakens().orElseThrow() + " " + result.detail())
+                .toList();
+    }
+
+    /**
+     * Returns the checks with a given outcome.
+     *
+     * @param status the outcome
+     * @return the check of each such result
+     */
+    public List<Check> checks(Status status) {
+        return results.stream()
+                .filter(result -> result.status() == status)
+                .map(Result::check)
+                .toList();
+    }
+}
