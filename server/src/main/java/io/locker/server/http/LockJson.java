@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 final class LockJson {
     private static final int SHOWN_WAITERS = 100;
 
+    /** The server removes the claims of an expired session itself, so each claim that it shows is alive. */
+    private static final String ALIVE = "alive";
+
     private LockJson() {}
 
     static Map<String, Object> lock(LockName name, LockInspected looked) {
@@ -46,6 +49,7 @@ final class LockJson {
                 .put("heldForMillis", Math.max(0, now - grant.since()) / 1_000)
                 .put("released", released)
                 .put("kept", !released && grant.isKept())
+                .put("liveness", released ? "unknown" : ALIVE)
                 .done();
     }
 
@@ -55,7 +59,10 @@ final class LockJson {
             if (waiters.size() == SHOWN_WAITERS) {
                 break;
             }
-            waiters.add(claim(claim).put("position", waiters.size() + 1).done());
+            waiters.add(claim(claim)
+                    .put("position", waiters.size() + 1)
+                    .put("liveness", ALIVE)
+                    .done());
         }
         return waiters;
     }

@@ -86,6 +86,7 @@ final class HttpKeptLockTest {
 
         assertThat(Await.get(answer).status()).isEqualTo(200);
         assertThat(inspect().at("/holders/0/kept").asText()).isEqualTo("false");
+        assertThat(inspect().at("/holders/0/liveness").asText()).isEqualTo("alive");
     }
 
     @ParameterizedTest
