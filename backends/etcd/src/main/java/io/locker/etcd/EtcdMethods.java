@@ -11,6 +11,8 @@ import io.locker.etcd.proto.LoginRequest;
 import io.locker.etcd.proto.LoginResponse;
 import io.locker.etcd.proto.RangeRequest;
 import io.locker.etcd.proto.RangeResponse;
+import io.locker.etcd.proto.StatusRequest;
+import io.locker.etcd.proto.StatusResponse;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
 import io.locker.etcd.proto.WatchRequest;
@@ -41,6 +43,9 @@ final class EtcdMethods {
             unary("Watch/Watch", WatchRequest.getDefaultInstance(), WatchResponse.getDefaultInstance()).toBuilder()
                     .setType(MethodType.BIDI_STREAMING)
                     .build();
+
+    static final MethodDescriptor<StatusRequest, StatusResponse> STATUS =
+            unary("Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.getDefaultInstance());
 
     private EtcdMethods() {}
 

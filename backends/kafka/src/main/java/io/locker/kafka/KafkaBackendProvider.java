@@ -3,6 +3,7 @@ package io.locker.kafka;
 import io.locker.internal.PasswordSource;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
+import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
@@ -33,6 +34,11 @@ public final class KafkaBackendProvider implements BackendProvider {
     @Override
     public boolean acceptsPasswordSupplier() {
         return true;
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        KafkaExaminer.examine(request, checkup);
     }
 
     @Override

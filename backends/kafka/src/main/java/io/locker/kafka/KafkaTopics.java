@@ -152,7 +152,7 @@ final class KafkaTopics {
     }
 
     /** What there is of some topics. */
-    private Map<String, TopicDescription> describe(List<String> topics) {
+    Map<String, TopicDescription> describe(List<String> topics) {
         Map<String, TopicDescription> found = new HashMap<>();
         clients.admin().describeTopics(topics).topicNameValues().forEach((topic, described) -> {
             try {
@@ -211,7 +211,7 @@ final class KafkaTopics {
                 e.getCause());
     }
 
-    private Map<ConfigResource, Config> configs(Collection<TopicDescription> topics) {
+    Map<ConfigResource, Config> configs(Collection<TopicDescription> topics) {
         Set<ConfigResource> resources = new HashSet<>();
         topics.forEach(topic -> resources.add(resource(topic.name())));
         return clients.answer(clients.admin().describeConfigs(resources).all());

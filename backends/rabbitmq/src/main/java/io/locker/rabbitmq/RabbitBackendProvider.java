@@ -3,6 +3,7 @@ package io.locker.rabbitmq;
 import io.locker.internal.PasswordSource;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
+import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
@@ -22,6 +23,11 @@ public final class RabbitBackendProvider implements BackendProvider {
     @Override
     public boolean acceptsPasswordSupplier() {
         return true;
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        RabbitExaminer.examine(request, checkup);
     }
 
     @Override

@@ -44,7 +44,7 @@ public final class ClusterAdminClient implements AutoCloseable {
     private final Duration timeout;
     private final RemoteChannelFactory network;
 
-    private ClusterAdminClient(RemoteAddress location, Duration timeout) {
+    ClusterAdminClient(RemoteAddress location, Duration timeout) {
         this.location = location;
         this.timeout = timeout;
         network = new RemoteChannelFactory(location.security());
@@ -234,6 +234,16 @@ public final class ClusterAdminClient implements AutoCloseable {
             LockSupport.parkNanos(PAUSE_NANOS);
         }
         return survey.health();
+    }
+
+    /** Returns the version of a node; empty if the node does not respond, or is too old to report it. */
+    String version(HostPort node) {
+        try {
+            return ask(node, stub -> stub.status(Proto.StatusRequest.getDefaultInstance()))
+                    .getVersion();
+        } catch (StatusRuntimeException e) {
+            return "";
+        }
     }
 
     private NodeStatus status(HostPort node) {

@@ -2,6 +2,7 @@ package io.locker.remote;
 
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
+import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
@@ -22,6 +23,11 @@ public final class RemoteBackendProvider implements BackendProvider {
     @Override
     public Set<String> schemes() {
         return SCHEMES;
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        RemoteExaminer.examine(request, checkup);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.locker.zookeeper;
 import io.locker.internal.PasswordSource;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
+import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
@@ -30,6 +31,11 @@ public final class ZooKeeperBackendProvider implements BackendProvider {
     @Override
     public boolean acceptsPasswordSupplier() {
         return true;
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        ZooKeeperExaminer.examine(request, checkup);
     }
 
     @Override

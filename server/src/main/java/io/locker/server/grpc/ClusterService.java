@@ -17,6 +17,7 @@ import io.locker.server.log.LogStatus;
 import io.locker.spi.TimeSource;
 import io.locker.wire.proto.ClusterGrpc;
 import io.locker.wire.proto.Proto;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
@@ -58,6 +59,8 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .setFailure(status.failure().orElse(""))
                 .setWaitsFor(log.waitsFor().orElse(""))
                 .putAllMemberAddresses(endpoint.addresses(log.members()))
+                .setVersion(
+                        Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "development"))
                 .build());
         client.onCompleted();
     }

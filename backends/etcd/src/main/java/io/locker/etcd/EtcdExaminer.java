@@ -1,0 +1,59 @@
+package io.locker.etcd;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.etcd.proto.StatusRequest;
+import io.locker.etcd.proto.StatusResponse;
+import io.locker.internal.CertificateExaminer;
+import io.locker.internal.PasswordSource;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Guarantee;
+import io.locker.spi.HostPort;
+import java.util.List;
+
+/** Examines one member of etcd for {@code locker doctor}. It writes no key. */
+final class EtcdExaminer {
+    private EtcdExaminer() {}
+
+    static void examine(OpenRequest request, Checkup checkup) {
+        EtcdAddress address = EtcdAddress.of(request.uri(), PasswordSource.of(request));
+        if (address.tls() != null) {
+            List<HostPort> members = address.endpoints().stream()
+                    .flatMap(member -> HostPort.parse(member.getHost(), member.getPort()).stream())
+                    .toList();
+            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
+                    .examine(members, CertificateExaminer.Preamble.NONE);
+        }
+        try (EtcdClient client = EtcdClient.connect(address, request.requestTimeout(), request.time())) {
+            checkup.sound(Check.CONNECTION, "A member accepts the login.");
+            checkup.sound(Check.REPLICATION, "A majority of the members confirmed a read.");
+            checkup.notChecked(
+                    Check.DURABILITY,
+                    "etcd waits for the disk unless it runs with --unsafe-no-fsync, which a client cannot see.");
+            examineStatus(client, checkup);
+        }
+    }
+
+    private static void examineStatus(EtcdClient client, Checkup checkup) {
+        StatusResponse status;
+        try {
+            status = client.callIdempotent(EtcdMethods.STATUS, StatusRequest.getDefaultInstance(), client.deadline());
+        } catch (BackendUnavailableException e) {
+            List.of(Check.VERSION, Check.CAPACITY)
+                    .forEach(check ->
+                            checkup.notChecked(check, "etcd did not report its status. detail=" + e.getMessage()));
+            return;
+        }
+        checkup.version("etcd", status.getVersion(), "3.4");
+        if (status.getErrorsList().isEmpty()) {
+            checkup.sound(Check.CAPACITY, "etcd has raised no alarm.");
+        } else {
+            checkup.finding(
+                    Check.CAPACITY,
+                    "etcd has raised an alarm, and may refuse writes. alarms=" + status.getErrorsList(),
+                    Guarantee.PROGRESS,
+                    "For NOSPACE, run etcdctl compact, defrag and alarm disarm; then turn on compaction.");
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package io.locker.rabbitmq;
+
+import com.rabbitmq.client.AMQP;
+import com.rabbitmq.client.Connection;
+import com.rabbitmq.client.ShutdownSignalException;
+import io.locker.api.LockException;
+import io.locker.internal.CertificateExaminer;
+import io.locker.internal.PasswordSource;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.HostPort;
+import java.io.IOException;
+import java.util.Objects;
+
+/** Examines the first node that responds, for {@code locker doctor}. It creates no stream, and appends nothing. */
+final class RabbitExaminer {
+    /** The first version with streams. */
+    private static final String OLDEST = "3.9";
+
+    private RabbitExaminer() {}
+
+    static void examine(OpenRequest request, Checkup checkup) {
+        RabbitAddress address = RabbitAddress.of(request.uri(), PasswordSource.of(request));
+        if (address.tls() != null) {
+            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
+                    .examine(address.nodes(), CertificateExaminer.Preamble.NONE);
+        }
+        RabbitConnector connector = new RabbitConnector(address, request.requestTimeout(), request.time());
+        LockException failure = null;
+        for (HostPort node : address.nodes()) {
+            try {
+                examineNode(connector, node, checkup);
+                return;
+            } catch (IOException | ShutdownSignalException e) {
+                failure = RabbitErrors.unreachable(e, address);
+            }
+        }
+        throw Objects.requireNonNull(failure);
+    }
+
+    private static void examineNode(RabbitConnector connector, HostPort node, Checkup checkup) throws IOException {
+        long deadline = connector.time().nanos() + connector.timeout();
+        Connection connection =
+                connector.connect(connector.newSocket(node), deadline).connection();
+        try {
+            if (!exists(connection, connector.location().stream())) {
+                checkup.reportNotSetUp();
+            }
+            checkup.sound(Check.CONNECTION, "A node accepts the login. server=" + node);
+            checkup.version(
+                    "RabbitMQ", String.valueOf(connection.getServerProperties().get("version")), OLDEST);
+            checkup.notChecked(
+                    Check.DURABILITY, "RabbitMQ does not wait for the disk, so durability rests on the replicas.");
+            checkup.notChecked(
+                    Check.REPLICATION, "AMQP does not reveal a stream's replicas; run rabbitmq-streams stream_status.");
+        } finally {
+            connection.abort((int) Math.min(Integer.MAX_VALUE, connector.timeout() / 1_000_000));
+        }
+    }
+
+    private static boolean exists(Connection connection, String stream) throws IOException {
+        try {
+            connection.createChannel().queueDeclarePassive(stream);
+            return true;
+        } catch (IOException e) {
+            if (RabbitErrors.codeOf(e) == AMQP.NOT_FOUND) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

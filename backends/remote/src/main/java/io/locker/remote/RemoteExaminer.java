@@ -1,0 +1,84 @@
+package io.locker.remote;
+
+import io.locker.api.NotPermittedException;
+import io.locker.internal.CertificateExaminer;
+import io.locker.remote.ClusterAdminClient.Health;
+import io.locker.remote.ClusterAdminClient.Node;
+import io.locker.remote.ClusterAdminClient.Role;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Guarantee;
+import io.locker.spi.HostPort;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Examines the nodes of a lock server for {@code locker doctor}. */
+final class RemoteExaminer {
+    private RemoteExaminer() {}
+
+    static void examine(OpenRequest request, Checkup checkup) {
+        RemoteAddress address = RemoteAddress.of(request.uri());
+        List<HostPort> members = List.of();
+        try (ClusterAdminClient cluster = new ClusterAdminClient(address, request.requestTimeout())) {
+            Health health = cluster.health();
+            members = responding(health.nodes().stream());
+            // If no node responds, opening a client will give the reason.
+            if (!members.isEmpty()) {
+                examineMembers(health, checkup);
+                responding(health.nodes().stream().filter(node -> node.role() == Role.SERVES))
+                        .forEach(leader -> checkup.version("Locker", cluster.version(leader), ""));
+                checkup.sound(Check.DURABILITY, "A lock server always waits for the disks of a majority.");
+            }
+        } catch (NotPermittedException e) {
+            List.of(Check.VERSION, Check.DURABILITY, Check.REPLICATION)
+                    .forEach(check -> checkup.notChecked(check, "Only an administrator may see the nodes' status."));
+        }
+        checkup.notChecked(Check.CLOCK, "A lock server does not reveal its wall clock; leases do not depend on it.");
+        if (address.security() != null) {
+            List<HostPort> nodes = Stream.concat(address.nodes().stream(), members.stream())
+                    .distinct()
+                    .toList();
+            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
+                    .examine(nodes, CertificateExaminer.Preamble.NONE);
+        }
+    }
+
+    private static List<HostPort> responding(Stream<Node> nodes) {
+        return nodes.filter(node -> node.status().view().isPresent())
+                .flatMap(node -> HostPort.parse(node.status().address(), RemoteAddress.PORT).stream())
+                .toList();
+    }
+
+    /** Lag is no finding: under load, a healthy follower is often a few entries behind. */
+    private static void examineMembers(Health health, Checkup checkup) {
+        List<String> failed = health.nodes().stream()
+                .filter(node -> node.member() || !health.serves())
+                .filter(node -> node.role() != Role.SERVES && node.role() != Role.FOLLOWS)
+                .map(node -> (node.name().isEmpty() ? node.status().address() : node.name()) + " "
+                        + node.role().word())
+                .toList();
+        long members = health.nodes().stream()
+                .filter(Node::member)
+                .map(Node::name)
+                .distinct()
+                .count();
+        if (!health.serves() || !failed.isEmpty()) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "Not all members serve or follow, as seen from this machine. members=" + failed,
+                    Guarantee.PROGRESS,
+                    "Start or replace these nodes; locker cluster status shows the details.");
+        } else if (members == 2) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "A cluster of two members stops when either fails.",
+                    Guarantee.PROGRESS,
+                    "Add a third node with locker cluster add.");
+        } else {
+            checkup.sound(
+                    Check.REPLICATION,
+                    "All members serve or follow. members=" + members + " failuresTolerated=" + (members - 1) / 2);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.locker.zookeeper;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.locker.internal.CertificateExaminer;
+import io.locker.internal.PasswordSource;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Guarantee;
+import io.locker.spi.HostPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.OpResult;
+
+/** Examines an ensemble for {@code locker doctor}. It creates no znode. */
+final class ZooKeeperExaminer {
+    private static final Pattern STATUS = Pattern.compile("(?s)Zookeeper version: (\\S+).*\nMode: (\\S+)");
+    private static final int MAX_STATUS_BYTES = 4_096;
+
+    private ZooKeeperExaminer() {}
+
+    static void examine(OpenRequest request, Checkup checkup) {
+        ZooKeeperAddress address = ZooKeeperAddress.of(request.uri(), PasswordSource.of(request));
+        if (address.tls() != null) {
+            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
+                    .examine(address.servers(), CertificateExaminer.Preamble.NONE);
+        } else {
+            address.servers().forEach(server -> examineServer(server, request.requestTimeout(), checkup));
+        }
+        ZnodeLayout layout = ZnodeLayout.of(address);
+        try (ZooKeeperConnection connection =
+                new ZooKeeperConnection(address, request.requestTimeout(), request.time())) {
+            connection.start();
+            List<OpResult> found = connection.read(List.of(Op.getData(layout.clock())), connection.deadline());
+            checkup.sound(Check.CONNECTION, "A server accepts the login.");
+            checkup.notChecked(
+                    Check.DURABILITY, "ZooKeeper waits for the disk unless forceSync=no, which a client cannot see.");
+            if (found.get(0) instanceof OpResult.ErrorResult) {
+                checkup.reportNotSetUp();
+                checkup.notChecked(Check.CLOCK, "Reading the leader's clock needs Locker's znodes.");
+            } else {
+                checkup.clock(() -> leaderTime(connection, layout), Guarantee.LINEARIZABLE);
+            }
+        }
+    }
+
+    /** Sends {@code srvr}, the only four-letter command that ZooKeeper allows by default. */
+    private static void examineServer(HostPort server, Duration timeout, Checkup checkup) {
+        String status;
+        try (Socket socket = new Socket()) {
+            int millis = (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+            socket.connect(new InetSocketAddress(server.host(), server.port()), millis);
+            socket.setSoTimeout(millis);
+            socket.getOutputStream().write("srvr".getBytes(US_ASCII));
+            status = new String(socket.getInputStream().readNBytes(MAX_STATUS_BYTES), US_ASCII);
+        } catch (IOException e) {
+            reportDown(server, e.toString(), checkup);
+            return;
+        }
+        Matcher fields = STATUS.matcher(status);
+        if (fields.find()) {
+            checkup.version("ZooKeeper", fields.group(1), "3.6");
+            checkup.sound(Check.REPLICATION, "The server is running. server=" + server + " mode=" + fields.group(2));
+        } else if (status.contains("not currently serving")) {
+            reportDown(server, status.strip(), checkup);
+        } else {
+            List.of(Check.VERSION, Check.REPLICATION)
+                    .forEach(check -> checkup.notChecked(check, "The server does not answer srvr. server=" + server));
+        }
+    }
+
+    private static void reportDown(HostPort server, String detail, Checkup checkup) {
+        checkup.finding(
+                Check.REPLICATION,
+                "A server of the address does not serve. server=" + server + " detail=" + detail,
+                Guarantee.PROGRESS,
+                "Start the server, or remove it from the address.");
+    }
+
+    /** Writes the clock znode, as every client does, and returns the time that the leader gave to that write. */
+    private static Instant leaderTime(ZooKeeperConnection connection, ZnodeLayout layout) {
+        List<Op> tick = List.of(Op.setData(layout.clock(), new byte[0], ZnodeLayout.ANY_VERSION));
+        ZooKeeperConnection.Reply written = connection.sendIdempotent(
+                connection.deadline(), (client, reply) -> ZooKeeperConnection.multi(client, tick, reply::complete));
+        if (written.code() == Code.OK && written.results().get(0) instanceof OpResult.SetDataResult result) {
+            return Instant.ofEpochMilli(result.getStat().getMtime());
+        }
+        throw ZooKeeperErrors.refused(written.code(), connection.address());
+    }
+}
