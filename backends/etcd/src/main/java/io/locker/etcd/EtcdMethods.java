@@ -11,6 +11,8 @@ import io.locker.etcd.proto.LoginRequest;
 import io.locker.etcd.proto.LoginResponse;
 import io.locker.etcd.proto.RangeRequest;
 import io.locker.etcd.proto.RangeResponse;
+import io.locker.etcd.proto.StatusRequest;
+import io.locker.etcd.proto.StatusResponse;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
 import io.locker.etcd.proto.WatchRequest;
@@ -44,6 +46,9 @@ final class EtcdMethods {
                     .setType(MethodType.BIDI_STREAMING)
                     .build();
 
+    static final MethodDescriptor<StatusRequest, StatusResponse> STATUS =
+            unary("Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.getDefaultInstance());
+
     private static final Map<MethodDescriptor<?, ?>, String> GATEWAY_PATHS = Map.of(
             RANGE, "/v3/kv/range",
             TXN, "/v3/kv/txn",
@@ -51,6 +56,7 @@ final class EtcdMethods {
             RENEW, "/v3/lease/keepalive",
             REVOKE, "/v3/lease/revoke",
             LOGIN, "/v3/auth/authenticate",
+            STATUS, "/v3/maintenance/status",
             WATCH, "/v3/watch");
 
     private EtcdMethods() {}
