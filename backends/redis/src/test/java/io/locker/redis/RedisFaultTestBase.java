@@ -51,7 +51,9 @@ abstract class RedisFaultTestBase {
         return RedisTestStore.open(server.url(), LONG);
     }
 
+    /** Loads the client's classes first, which on a busy machine takes longer than the short timeout. */
     final StoreBackend openShort() {
+        open().close();
         return RedisTestStore.open(server.url(), SHORT);
     }
 

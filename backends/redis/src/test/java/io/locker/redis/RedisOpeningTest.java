@@ -71,7 +71,10 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     void aServerThatDoesNotAnswerIsGivenUpInTime() {
         server().freeze();
 
-        timed(SHORT.multipliedBy(4), "an opening that is given up", () -> nothingChanged(this::openShort));
+        timed(
+                SHORT.multipliedBy(4),
+                "an opening that is given up",
+                () -> nothingChanged(() -> RedisTestStore.open(server().url(), SHORT)));
     }
 
     @Test

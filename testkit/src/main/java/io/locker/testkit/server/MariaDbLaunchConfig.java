@@ -60,6 +60,7 @@ public record MariaDbLaunchConfig(List<String> options) implements ServerLaunchC
                 "--port=" + instance.port(),
                 "--socket=" + instance.directory().resolve("socket"),
                 "--skip-name-resolve",
+                "--max-connections=600",
                 "--innodb-buffer-pool-size=32M",
                 "--innodb-log-file-size=16M",
                 "--innodb-flush-log-at-trx-commit=2");

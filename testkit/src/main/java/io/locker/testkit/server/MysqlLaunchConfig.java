@@ -46,6 +46,7 @@ public record MysqlLaunchConfig() implements ServerLaunchConfig {
                 "--port=" + instance.port(),
                 "--socket=" + instance.directory().resolve("socket"),
                 "--mysqlx=OFF",
+                "--max-connections=600",
                 "--performance-schema=OFF",
                 "--sync-binlog=0",
                 "--innodb-flush-log-at-trx-commit=2");
