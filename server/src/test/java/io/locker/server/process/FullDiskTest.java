@@ -109,7 +109,7 @@ final class FullDiskTest {
             }
             assertThat(failures).isPositive();
             assertThat(Files.readString(server.directory().resolve("server.log")))
-                    .contains("locker server: The log ");
+                    .contains("locker server: The Raft log ");
 
             Files.delete(ballast);
             server.restart();
