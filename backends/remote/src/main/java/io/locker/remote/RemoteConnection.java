@@ -150,7 +150,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         }
         if (tooMuch) {
             end(new BackendUnavailableException(
-                    "Locker's server is not reading this client's requests. address=" + node + " limit="
+                    "Locker's server does not read this client's requests. address=" + node + " limit="
                             + OutgoingCallQueue.MOST_BYTES,
                     null));
         } else if (first) {
