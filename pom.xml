@@ -30,7 +30,7 @@
     <module>backends/zookeeper</module>
     <module>backends/etcd</module>
     <module>guards</module>
-    <module>wire</module>
+    <module>backends/wire</module>
     <module>backends/remote</module>
     <module>backends/remote-shaded</module>
     <module>integrations</module>
@@ -39,7 +39,7 @@
     <module>integrations/shedlock</module>
     <module>integrations/spring-integration</module>
     <module>integrations/spring-boot-starter</module>
-    <module>bom</module>
+    <module>build-support/bom</module>
     <!-- More in the profile "programs". -->
   </modules>
 
@@ -857,14 +857,14 @@
         </property>
       </activation>
       <modules>
-        <module>core-tests</module>
+        <module>tests/core</module>
         <module>ui</module>
         <module>server</module>
-        <module>fuzz</module>
+        <module>tests/fuzz</module>
         <module>cli</module>
         <module>examples</module>
         <module>benchmarks</module>
-        <module>house-rules</module>
+        <module>build-support/house-rules</module>
       </modules>
     </profile>
     <profile>
@@ -933,7 +933,7 @@
         </property>
       </activation>
       <modules>
-        <module>compiler</module>
+        <module>build-support/compiler</module>
       </modules>
       <properties>
         <!-- Error Prone stops at the first class that fails; -Dmaven.compiler.failOnWarning=false shows all warnings. -->

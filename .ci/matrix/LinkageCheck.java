@@ -46,7 +46,7 @@ final class LinkageCheck {
     private static Set<String> references() throws IOException {
         List<String> arguments = new ArrayList<>(List.of("-v", "-public"));
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            if (entry.matches(".*/(backends/[^/]+|wire)/target/classes")) {
+            if (entry.matches(".*/backends/[^/]+/target/classes")) {
                 try (Stream<Path> files = Files.walk(Path.of(entry))) {
                     files.map(Path::toString)
                             .filter(file -> file.endsWith(".class"))

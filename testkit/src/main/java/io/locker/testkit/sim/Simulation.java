@@ -42,7 +42,7 @@ public final class Simulation {
 
         @Override
         public String module() {
-            return "core-tests";
+            return "tests/core";
         }
 
         @Override

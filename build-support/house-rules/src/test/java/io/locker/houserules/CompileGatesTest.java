@@ -73,7 +73,7 @@ class CompileGatesTest {
 
     @BeforeAll
     static void buildTheCanaries() throws IOException {
-        Path top = REPOSITORY.root().resolve("house-rules/target/canaries");
+        Path top = REPOSITORY.root().resolve("build-support/house-rules/target/canaries");
         delete(top);
         StringBuilder modules = new StringBuilder("<module>../../../compiler</module>");
         for (Canary canary : Canary.values()) {
@@ -160,7 +160,7 @@ class CompileGatesTest {
                 <groupId>io.locker</groupId>
                 <artifactId>locker-parent</artifactId>
                 <version>%s</version>
-                <relativePath>../../../../pom.xml</relativePath>
+                <relativePath>../../../../../pom.xml</relativePath>
               </parent>
               <artifactId>%s</artifactId>
             </project>

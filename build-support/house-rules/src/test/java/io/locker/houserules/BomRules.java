@@ -17,7 +17,7 @@ final class BomRules {
 
     static List<String> namesWhatIsPublished(Repository repository) {
         Path parent = repository.root().resolve("pom.xml");
-        Path bom = repository.root().resolve("bom/pom.xml");
+        Path bom = repository.root().resolve("build-support/bom/pom.xml");
         Document top = read(parent);
         Set<String> published = new TreeSet<>();
         for (Element module : elements(top.getDocumentElement(), "module")) {

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 @Tag("one-java")
 @Tag("alone")
 final class SimulationPageTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final Pattern COMMAND = Pattern.compile("(?m)^(java|\\./mvnw .* -pl core-tests) .*$");
+    private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
+    private static final Pattern COMMAND = Pattern.compile("(?m)^(java|\\./mvnw .* -pl tests/core) .*$");
     private static final Pattern BUG_ROW = Pattern.compile("(?m)^\\| `([A-Z_]+)` \\|");
 
     private final String page = read(ROOT.resolve("docs/simulation.md"));

@@ -7,7 +7,8 @@
     <groupId>io.locker</groupId>
     <artifactId>locker-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
-      </parent>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
 
   <artifactId>locker-wire</artifactId>
   <name>Locker wire</name>

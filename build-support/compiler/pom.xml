@@ -7,6 +7,7 @@
     <groupId>io.locker</groupId>
     <artifactId>locker-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>locker-compiler</artifactId>

@@ -7,18 +7,24 @@
     <groupId>io.locker</groupId>
     <artifactId>locker-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>locker-house-rules</artifactId>
-  <name>Locker house rules</name>
-  <description>Tests of the sources and documents themselves.</description>
+  <artifactId>locker-fuzz</artifactId>
+  <name>Locker fuzz tests</name>
+  <description>Any bytes for whatever reads bytes.</description>
 
   <properties>
-    <module.name>io.locker.houserules</module.name>
-    <doclint.packages>io.locker.houserules</doclint.packages>
+    <module.name>io.locker.fuzz</module.name>
+    <!-- Nothing here decides which tests may run a second time. -->
+    <test.secondRuns>0</test.secondRuns>
+    <doclint.packages>io.locker.fuzz</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Tests only: there is nothing to install. -->
     <maven.install.skip>true</maven.install.skip>
+    <!-- How long each test fuzzes with -Pfuzz. -->
+    <fuzz.time>10m</fuzz.time>
+    <fuzz.includes>io.locker.**:io.netty.handler.codec.http.**:com.fasterxml.jackson.core.**</fuzz.includes>
   </properties>
 
   <dependencies>
@@ -29,22 +35,17 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
-      <artifactId>locker-testkit</artifactId>
+      <artifactId>locker-wire</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
-      <artifactId>locker-jdbc</artifactId>
+      <artifactId>locker-nis</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
-      <artifactId>locker-kafka</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.locker</groupId>
-      <artifactId>locker-redis</artifactId>
+      <artifactId>locker-remote</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -59,42 +60,12 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
-      <artifactId>locker-remote</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.locker</groupId>
-      <artifactId>locker-nis</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.locker</groupId>
-      <artifactId>locker-guards</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.locker</groupId>
-      <artifactId>locker-ui</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.locker</groupId>
       <artifactId>locker-server</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.locker</groupId>
-      <artifactId>locker-cli</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.locker</groupId>
-      <artifactId>locker-examples</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.locker</groupId>
-      <artifactId>locker-benchmarks</artifactId>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -107,11 +78,6 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -120,10 +86,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Jazzer measures what our own code does, and follows what the libraries compare. -->
           <systemPropertyVariables>
-            <locker.version>${project.version}</locker.version>
-            <!-- For the Maven runs that the tests start: the artifacts this one already has. -->
-            <locker.artifacts>${settings.localRepository}</locker.artifacts>
+            <jazzer.instrumentation_includes>${fuzz.includes}</jazzer.instrumentation_includes>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -136,4 +101,39 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Looks for faults with inputs of Jazzer's making, for ${fuzz.time} in each test. -->
+      <id>fuzz</id>
+      <properties>
+        <test.jvm.compiler />
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- Jazzer fuzzes one test in the life of a process. -->
+              <reuseForks>false</reuseForks>
+              <forkedProcessTimeoutInSeconds>0</forkedProcessTimeoutInSeconds>
+              <groups>jazzer</groups>
+              <properties>
+                <configurationParameters>
+                  <!-- For one input, by Jazzer; JUnit would count it for all of them. -->
+                  junit.jupiter.execution.timeout.mode = disabled
+                  junit.jupiter.execution.timeout.default = 10 s
+                </configurationParameters>
+              </properties>
+              <environmentVariables>
+                <JAZZER_FUZZ>1</JAZZER_FUZZ>
+                <JAZZER_MAX_DURATION>${fuzz.time}</JAZZER_MAX_DURATION>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -125,7 +125,7 @@ class HouseRulesCanaryTest {
     @MethodSource("canaries")
     void theRuleRefusesTheCanary(String rule, String file, String content, String expected) throws IOException {
         plant("pom.xml", "<project><version>1</version><modules><module>core</module></modules></project>");
-        plant("bom/pom.xml", "<project><version>1</version></project>");
+        plant("build-support/bom/pom.xml", "<project><version>1</version></project>");
         plant(file, content);
         assertThat(Objects.requireNonNull(HouseRules.ALL.get(rule)).breaches(new Repository(directory)))
                 .anyMatch(breach -> breach.contains(expected));

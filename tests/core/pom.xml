@@ -7,6 +7,7 @@
     <groupId>io.locker</groupId>
     <artifactId>locker-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <!-- A module of its own, because every module that uses the test kit waits until the test kit's tests have ended. -->
