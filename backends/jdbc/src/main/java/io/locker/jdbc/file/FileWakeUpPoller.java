@@ -27,14 +27,14 @@ import org.jspecify.annotations.Nullable;
  * database, written by the transaction that it tells of. SQLite keeps a number in shared memory that changes with each
  * commit of another connection; reading it is cheap, and only when it has changed are the rows looked for.
  *
- * <p>How often it reads depends on what this client does. One that only holds, or does nothing, reads four times a
+ * <p>How often it reads depends on what this client does. One that only holds, or does nothing, reads ten times a
  * second whatever the others write. One that takes or awaits locks reads more often, and most often while locks change.
  * Heartbeats change no lock.
  */
 final class FileWakeUpPoller {
     private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(12);
-    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long BLIND_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private static final long FIRST_CHORES_NANOS = TimeUnit.SECONDS.toNanos(1);

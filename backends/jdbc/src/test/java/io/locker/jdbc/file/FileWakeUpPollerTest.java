@@ -55,7 +55,7 @@ final class FileWakeUpPollerTest {
     void anIdleClientRestsWhateverOthersDo() {
         anotherClientChangesALock();
 
-        assertThat(restMillis()).isEqualTo(250);
+        assertThat(restMillis()).isEqualTo(100);
     }
 
     @Test
@@ -63,7 +63,7 @@ final class FileWakeUpPollerTest {
         String held = "locker 1\ndrawn 2\nhold a/1 exclusive\n";
 
         wakeUps.onRead(new LockRecord(1, 1, held, List.of(), 1));
-        assertThat(restMillis()).isEqualTo(250);
+        assertThat(restMillis()).isEqualTo(100);
 
         wakeUps.onRead(new LockRecord(2, 2, held + "wait b/1 exclusive 2\n", List.of(), 2));
         assertThat(restMillis()).isLessThanOrEqualTo(12);
