@@ -49,12 +49,10 @@ final class ActiveInstance {
      * @return the candidate, to be closed
      */
     Candidate joinWith(Runnable start, Consumer<LeadershipEnd> stop) {
-        // region service
         Candidate candidate = election.join("node-7", leadership -> {
             start.run();
             stop.accept(leadership.awaitEnd()); // how the lead ended: resigned, handed over, left or lost
         });
-        // endregion
         return candidate;
     }
 
@@ -65,9 +63,7 @@ final class ActiveInstance {
      * @param cleanUp what only the leader does
      */
     static void ifLeading(Candidate candidate, Consumer<Hold> cleanUp) {
-        // region ask
         candidate.leadership().ifPresent(leadership -> cleanUp.accept(leadership.hold())); // sends no request
-        // endregion
     }
 
     /**

@@ -18,10 +18,8 @@ final class InspectingLocks {
      * @return the client, to be closed
      */
     static Locker open(String address) {
-        // region holder
         LockerOptions options = LockerOptions.defaults().withHolder("billing on web-2");
         Locker locker = Locker.open(address, options);
-        // endregion
         return locker;
     }
 
@@ -53,7 +51,6 @@ final class InspectingLocks {
      */
     static List<LockName> all(Locker locker) {
         List<LockName> names = new ArrayList<>();
-        // region names
         String last = "";
         List<LockName> page;
         do {
@@ -61,7 +58,6 @@ final class InspectingLocks {
             names.addAll(page);
             last = page.isEmpty() ? last : page.get(page.size() - 1).value();
         } while (page.size() == 100);
-        // endregion
         return names;
     }
 
@@ -72,9 +68,7 @@ final class InspectingLocks {
      * @return the lock as it was before
      */
     static LockInfo unlock(Locker locker) {
-        // region break
         LockInfo before = locker.lock("orders/42").breakHolds("web-2 hangs, ticket 1234");
-        // endregion
         return before;
     }
 }

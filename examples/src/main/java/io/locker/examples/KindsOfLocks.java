@@ -29,12 +29,10 @@ final class KindsOfLocks {
      * @throws InterruptedException if interrupted while waiting
      */
     void read(Consumer<Hold> read) throws InterruptedException {
-        // region shared
         DistributedLock catalogue = locker.lock("catalogue");
         try (Hold hold = catalogue.shared().acquire()) { // beside other readers, never beside a writer
             read.accept(hold);
         }
-        // endregion
     }
 
     /**
@@ -93,13 +91,11 @@ final class KindsOfLocks {
      * @throws InterruptedException if interrupted while waiting
      */
     void takeTurn(BiConsumer<Long, Integer> tell, Consumer<Hold> work) throws InterruptedException {
-        // region ticket
         try (Ticket ticket = locker.lock("counter").takeTicket()) {
             tell.accept(ticket.number(), ticket.position()); // does not wait
             try (Hold hold = ticket.await()) {
                 work.accept(hold);
             }
         }
-        // endregion
     }
 }

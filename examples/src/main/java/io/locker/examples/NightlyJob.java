@@ -36,7 +36,6 @@ final class NightlyJob {
      * @throws Exception what the job threw
      */
     static boolean notAtTheSameTime(DistributedLock lock, Job job) throws Exception {
-        // region hold-at-least
         Optional<Hold> mine = lock.tryAcquire(AcquireOptions.defaults().holdAtLeast(ofMinutes(5)));
         if (mine.isEmpty()) {
             return false;
@@ -46,7 +45,6 @@ final class NightlyJob {
             hold.check(); // throws if the lock was lost meanwhile
         }
         return true;
-        // endregion
     }
 
     /**

@@ -30,7 +30,6 @@ final class WaysToWait {
      * @return whether it was done
      */
     static boolean onlyIfFree(DistributedLock lock, Runnable work) {
-        // region try
         Optional<Hold> free = lock.tryAcquire();
         if (free.isEmpty()) {
             return false; // somebody else is at it; lock.inspect() says who
@@ -39,7 +38,6 @@ final class WaysToWait {
             work.run();
             return hold.isValid();
         }
-        // endregion
     }
 
     /**
@@ -72,9 +70,7 @@ final class WaysToWait {
      * @throws InterruptedException if interrupted while waiting
      */
     static Hold byLooking(DistributedLock lock) throws InterruptedException {
-        // region poll
         Hold hold = lock.acquire(within(ofSeconds(30)).waiting(Waiting.poll(ofMillis(200))));
-        // endregion
         return hold;
     }
 
@@ -87,7 +83,6 @@ final class WaysToWait {
      * @throws Exception if the lock could not be used
      */
     static boolean untilNoLongerNeeded(DistributedLock lock, CountDownLatch noLongerNeeded) throws Exception {
-        // region async
         CompletableFuture<Hold> turn = lock.acquireAsync();
         boolean stop = noLongerNeeded.await(5, TimeUnit.SECONDS); // or whatever else there is to do
         if (stop && turn.cancel(false)) {
@@ -96,7 +91,6 @@ final class WaysToWait {
         try (Hold hold = turn.get()) {
             return hold.isValid();
         }
-        // endregion
     }
 
     /**
@@ -109,12 +103,10 @@ final class WaysToWait {
     @SuppressWarnings("FutureReturnValueIgnored") // the client goes on trying, and a loss is told by the hold
     static CompletableFuture<String> withoutWaiting(
             DistributedLock lock, Function<Hold, CompletionStage<String>> work) {
-        // region futures
         return lock.acquireAsync()
                 .thenCompose(hold -> CompletableFuture.completedFuture(hold)
                         .thenCompose(work)
                         .whenComplete((result, failure) -> hold.check()) // no result if the lock was lost meanwhile
                         .whenComplete((result, failure) -> hold.releaseAsync()));
-        // endregion
     }
 }
