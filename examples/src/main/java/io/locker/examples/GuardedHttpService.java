@@ -92,10 +92,8 @@ final class GuardedHttpService implements AutoCloseable {
      */
     static int put(URI uri, String state, Hold hold) throws IOException, InterruptedException {
         HttpClient client = HttpClient.newHttpClient();
-        // region guarded-request
         HttpRequest.Builder request = HttpRequest.newBuilder(uri).PUT(BodyPublishers.ofString(state));
         HttpResponse<String> answer = FencedHttp.send(client, request, hold, BodyHandlers.ofString());
-        // endregion
         return answer.statusCode();
     }
 

@@ -43,9 +43,7 @@ final class GuardedOrders implements AutoCloseable {
         try (Statement statement = connection.createStatement()) {
             statement.execute("create table if not exists orders (id text primary key, state text not null)");
         }
-        // region guard-table
         guard.createTable(connection); // or let somebody else run what guard.script(connection) returns
-        // endregion
         connection.setAutoCommit(false);
     }
 
@@ -127,9 +125,7 @@ final class GuardedOrders implements AutoCloseable {
      * @throws SQLException if the database failed
      */
     int cleanUp() throws SQLException {
-        // region guard-clean-up
         int removed = guard.cleanUp(connections, Duration.ofDays(30)); // longer than any hold
-        // endregion
         return removed;
     }
 

@@ -50,9 +50,7 @@ final class GuardedRedisQuota {
      * @throws StaleTokenException if a later holder has been here; nothing was changed
      */
     boolean take(int amount, Hold hold) {
-        // region redis-script
         Object left = guard.run("quota:7", hold, TAKE.with(List.of("quota:7"), List.of("" + amount)));
-        // endregion
         return left instanceof Long number && number >= 0;
     }
 }

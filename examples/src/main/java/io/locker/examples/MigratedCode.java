@@ -49,9 +49,7 @@ final class MigratedCode {
      * @throws Exception what it threw
      */
     String underTheLock(DistributedWork work) throws Exception {
-        // region moved-call
         return locker.lock("orders/42").call(hold -> work.run(hold.token().value()));
-        // endregion
     }
 
     /** What is done under a lock. */

@@ -30,6 +30,7 @@ final class WaysToWait {
      * @return whether it was done
      */
     static boolean onlyIfFree(DistributedLock lock, Runnable work) {
+        // region try
         Optional<Hold> free = lock.tryAcquire();
         if (free.isEmpty()) {
             return false; // somebody else is at it; lock.inspect() says who
@@ -38,6 +39,7 @@ final class WaysToWait {
             work.run();
             return hold.isValid();
         }
+        // endregion
     }
 
     /**
@@ -103,10 +105,12 @@ final class WaysToWait {
     @SuppressWarnings("FutureReturnValueIgnored") // the client goes on trying, and a loss is told by the hold
     static CompletableFuture<String> withoutWaiting(
             DistributedLock lock, Function<Hold, CompletionStage<String>> work) {
+        // region futures
         return lock.acquireAsync()
                 .thenCompose(hold -> CompletableFuture.completedFuture(hold)
                         .thenCompose(work)
                         .whenComplete((result, failure) -> hold.check()) // no result if the lock was lost meanwhile
                         .whenComplete((result, failure) -> hold.releaseAsync()));
+        // endregion
     }
 }

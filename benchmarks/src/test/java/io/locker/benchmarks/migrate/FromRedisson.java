@@ -13,7 +13,6 @@ import org.redisson.api.RedissonClient;
 record FromRedisson(RedissonClient redisson, Locker locker) {
 
     void before(Runnable work) {
-        // region redisson-lock
         RLock lock = redisson.getLock("orders:42");
         lock.lock();
         try {
@@ -21,11 +20,9 @@ record FromRedisson(RedissonClient redisson, Locker locker) {
         } finally {
             lock.unlock();
         }
-        // endregion
     }
 
     boolean beforeWithin(Runnable work) throws InterruptedException {
-        // region redisson-try
         RLock lock = redisson.getLock("orders:42");
         if (!lock.tryLock(2, 30, TimeUnit.SECONDS)) {
             return false;
@@ -36,11 +33,9 @@ record FromRedisson(RedissonClient redisson, Locker locker) {
         } finally {
             lock.unlock();
         }
-        // endregion
     }
 
     void beforeFenced(LongConsumer work) {
-        // region redisson-fenced
         RFencedLock lock = redisson.getFencedLock("orders:42");
         long token = lock.lockAndGetToken();
         try {
@@ -48,7 +43,6 @@ record FromRedisson(RedissonClient redisson, Locker locker) {
         } finally {
             lock.unlock();
         }
-        // endregion
     }
 
     void both(Consumer<Hold> work) throws InterruptedException {

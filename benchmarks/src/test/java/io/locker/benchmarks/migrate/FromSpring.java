@@ -15,7 +15,6 @@ import org.springframework.integration.support.locks.LockRegistry;
 record FromSpring(LockRegistry registry, Locker locker) {
 
     void before(Runnable work) {
-        // region spring-lock
         Lock lock = registry.obtain("orders:42");
         lock.lock();
         try {
@@ -23,11 +22,9 @@ record FromSpring(LockRegistry registry, Locker locker) {
         } finally {
             lock.unlock();
         }
-        // endregion
     }
 
     boolean beforeWithin(Runnable work) throws InterruptedException {
-        // region spring-try
         Lock lock = registry.obtain("orders:42");
         if (!lock.tryLock(2, TimeUnit.SECONDS)) {
             return false;
@@ -38,7 +35,6 @@ record FromSpring(LockRegistry registry, Locker locker) {
         } finally {
             lock.unlock();
         }
-        // endregion
     }
 
     LockRegistryLeaderInitiator election(Candidate candidate) {
@@ -49,7 +45,6 @@ record FromSpring(LockRegistry registry, Locker locker) {
     }
 
     void both(Consumer<Hold> work) throws InterruptedException {
-        // region spring-both
         Lock old = registry.obtain("orders:42");
         old.lock(); // keeps out those who know only this one
         try (Hold hold = locker.lock("orders/42").acquire()) { // and those who know only that one
@@ -58,6 +53,5 @@ record FromSpring(LockRegistry registry, Locker locker) {
         } finally {
             old.unlock();
         }
-        // endregion
     }
 }

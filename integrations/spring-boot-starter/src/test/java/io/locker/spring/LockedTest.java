@@ -48,7 +48,6 @@ class LockedTest {
                             given.token().equals(token) && given.remaining().toHours() < 2);
         }
 
-        // region locked-fallback
         @Locked(value = "orders/#{#id}", onBusy = OnBusy.FALLBACK, fallback = "tryLater")
         public String ship(long id) {
             return "Order " + id + " is shipped.";
@@ -57,7 +56,6 @@ class LockedTest {
         String tryLater(long id) {
             return "Somebody else works on order " + id + ".";
         }
-        // endregion
     }
 
     @Test

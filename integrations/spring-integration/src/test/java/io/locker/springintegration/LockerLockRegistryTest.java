@@ -79,9 +79,7 @@ class LockerLockRegistryTest {
     @Test
     void aLeaderThatLostItsLockStepsDownAndStandsAgain() throws Exception {
         DefaultCandidate candidate = new DefaultCandidate("me", "leader");
-        // region registry-leader
         LockRegistryLeaderInitiator initiator = new LockRegistryLeaderInitiator(registry, candidate);
-        // endregion
         initiator.setHeartBeatMillis(20);
         initiator.start();
         try {

@@ -36,7 +36,6 @@ public class Routes {
         items.save(new Item(item));
     }
 
-    // region locked-controller
     @PostMapping("/stock/{name}/add")
     public void add(@PathVariable String name) {
         if (items.findById(name).isEmpty()) {
@@ -44,7 +43,6 @@ public class Routes {
         }
         stock.addOne(name);
     }
-    // endregion
 
     @PostMapping("/stock/{from}/move/{to}")
     public void move(@PathVariable String from, @PathVariable String to) {
