@@ -72,9 +72,7 @@ final class WaysToWait {
      * @throws InterruptedException if interrupted while waiting
      */
     static Hold byLooking(DistributedLock lock) throws InterruptedException {
-        // region poll
         Hold hold = lock.acquire(within(ofSeconds(30)).waiting(Waiting.poll(ofMillis(200))));
-        // endregion
         return hold;
     }
 
@@ -87,7 +85,6 @@ final class WaysToWait {
      * @throws Exception if the lock could not be used
      */
     static boolean untilNoLongerNeeded(DistributedLock lock, CountDownLatch noLongerNeeded) throws Exception {
-        // region async
         CompletableFuture<Hold> turn = lock.acquireAsync();
         boolean stop = noLongerNeeded.await(5, TimeUnit.SECONDS); // or whatever else there is to do
         if (stop && turn.cancel(false)) {
@@ -96,7 +93,6 @@ final class WaysToWait {
         try (Hold hold = turn.get()) {
             return hold.isValid();
         }
-        // endregion
     }
 
     /**
