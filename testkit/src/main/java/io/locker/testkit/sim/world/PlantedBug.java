@@ -5,145 +5,163 @@ import java.util.Set;
 
 /** A mistake that can be planted in a world to see whether its checkers notice. Production code has none of these. */
 public enum PlantedBug {
-    /** The store draws the revision of a write when the request arrives, and not while it owns the record. */
+    /**
+     * The store draws a revision when the request arrives. A number from a sequence is a token only if the writer draws
+     * it while it owns the record.
+     */
     REVISION_DRAWN_EARLY,
-    /** The store writes although the revision is not the expected one. */
+    /**
+     * The store writes although the revision is not the expected one. Without a compare, two writers each drop what the
+     * other wrote.
+     */
     SWAP_IGNORES_EXPECTED,
-    /** The store carries a write out a second time, later. */
+    /** The store applies a write again later. A write that a driver resends must have no effect. */
     SWAP_TWICE,
-    /** A write takes requests along that another write has taken. */
+    /**
+     * A write takes requests that another write has already taken. Where there is no document, no revision reveals
+     * that.
+     */
     TAKEN_TWICE,
-    /** A write that lets a newcomer in does not ask whether the inbox holds claims that came before. */
+    /** A write that adds a claim ignores the inbox, and so overtakes claims that its client has not seen. */
     NEWCOMER_IGNORES_INBOX,
-    /** The store removes a document although the revision is not the expected one: a release that asks nobody. */
+    /** The store removes a document without comparing its revision, so a release can delete another client's hold. */
     REMOVE_IGNORES_EXPECTED,
-    /** The store says that it took a request, and forgets some. */
+    /** The store acknowledges a posted request, and then loses it. */
     POST_LOST,
-    /** A write takes all requests along, also those that it has not seen. */
+    /** A write removes all requests from the inbox, including those that its client has not seen. */
     INBOX_DROPPED_AT_SWAP,
-    /** A request that was posted can be seen by others only some time later. */
+    /** A posted request becomes visible late, as on a lagging replica. Posts and writes need one order. */
     POST_SEEN_LATE,
-    /** The store gives out requests in the reverse order of their arrival. */
+    /** The store returns requests in the reverse order of their arrival. */
     INBOX_REVERSED,
-    /** The store wakes nobody. */
+    /** The store sends no wake-ups. Polling alone works, but slowly, so promptness needs a check of its own. */
     WAKES_NEVER_SENT,
-    /** The store wakes nobody, and nobody looks by himself. */
+    /** The store sends no wake-ups, and no waiter polls. A wake-up is only a hint. */
     NO_WAKES_AND_NO_POLL,
     /** A wake-up carries the record of a swap that then fails to commit. */
     WAKE_UP_BEFORE_COMMIT,
-    /** A client takes the record of a wake-up for the response to a read, however late it is. */
+    /** A client trusts the record in a wake-up, even if it is older than the last response. */
     LATE_WAKE_UP_BELIEVED,
-    /** The store's revisions begin anew when it loses its data. */
+    /** Revisions restart when the store loses its data. Tokens must keep increasing. */
     REVISIONS_START_AGAIN,
-    /** The store forgets a hold now and then when it is read. */
+    /** A read sometimes omits a hold. A client that rewrites a document must have read all of it. */
     READ_FORGETS_A_HOLD,
-    /** A write that grants the lock does not wait for the disk. */
+    /** A write that grants the lock does not wait for the disk. Only a write that grants nothing may skip that. */
     GRANT_UNFLUSHED,
-    /** Nobody looks whether a crash of the store has undone a release that did not wait for the disk. */
+    /**
+     * The client does not check whether a crash has undone an unflushed release, so a forgotten claim of a live session
+     * returns.
+     */
     UNFLUSHED_RELEASE_FORGOTTEN,
-    /** A client completes a document from the queue that it knows, and compares no digest. */
+    /**
+     * A client completes a document from the queue that it knows, and compares no digest. Claims also leave the middle
+     * of a queue, so a difference needs a digest.
+     */
     DELTA_UNVERIFIED,
-    /** Sessions are judged by the wall clock of whoever asks. */
+    /** Sessions expire by the wall clock of the client that asks. */
     EXPIRY_BY_CLIENT_CLOCK,
-    /** A session is buried although its time is not over. */
+    /** A session is ended before its lease is over, because another client says so. */
     LIVING_BURIED,
-    /** A session is said to be dead, and lives on. */
+    /** A session is reported as dead, but lives on. It must be marked as dead before any client treats it so. */
     DEAD_IN_NAME_ONLY,
-    /** A heartbeat brings a dead session back. */
+    /** A heartbeat revives a dead session, instead of failing. */
     BEAT_REVIVES,
-    /** The dead are never buried. */
+    /** No client removes the claims of dead sessions. */
     DEAD_NEVER_BURIED,
-    /** The lease is counted from the moment at which the answer came. */
+    /** The lease counts from the arrival of the response, not from the sending of the request. */
     LEASE_FROM_REPLY,
-    /** The answer to an earlier heartbeat is taken for the answer to the latest. */
+    /** The response to an earlier heartbeat is mistaken for the response to the latest. */
     LEASE_FROM_RETRY,
-    /** The lease is taken in full, without a margin for clocks that run at different speeds. */
+    /** The holder uses its whole lease, without a margin for clocks that run at different speeds. */
     NO_MARGIN,
-    /** A hold is good until its holder is told otherwise. */
+    /** A hold has no deadline, and stays valid until its holder is told otherwise. */
     NO_DEADLINE,
-    /** A holder is not told that its session is lost. */
+    /** A holder is not told that its session is lost, and goes on working. */
     LOSS_UNTOLD,
-    /** A request whose outcome is unknown is reported as not carried out. */
+    /** A request without a response is reported as failed, although it may have been applied. */
     UNKNOWN_TAKEN_FOR_FAILED,
-    /** After an unknown outcome nobody looks for what a late request left behind. */
+    /** After an unknown outcome, the client does not look for a claim that a late request has left behind. */
     ORPHAN_KEPT,
-    /** A lock is handed on inside a process without a new token. */
+    /** A hand-over inside a process keeps the token. Each holder needs its own. */
     HAND_OVER_WITHOUT_TOKEN,
-    /** A lock is handed on inside a process for as long as somebody there wants it. */
+    /** A process hands a lock over among its threads without a limit, and starves other processes. */
     HAND_OVER_UNBOUNDED,
-    /** A kept lock counts on into the next revision, which the backend may give to somebody else. */
+    /** A kept lock uses the tokens of the next revision, which belong to the next holder. */
     KEPT_TOKENS_OVERRUN,
 
-    /** A kept lock that somebody recalls is given back although a hold uses it. */
+    /** A recalled lock is released while a hold still uses it. */
     KEPT_RECALLED_IN_USE,
 
-    /** A kept lock is given back neither when it is recalled nor when it is idle. */
+    /** A kept lock is released neither when it is recalled nor when it is idle. */
     KEPT_FOR_EVER,
 
-    /** An unlimited wait fails when its session is lost, as if the backend had never been reached. */
+    /** A wait without a time limit fails when its session is lost, instead of queueing again. */
     UNLIMITED_WAIT_GIVES_UP,
 
-    /** Whoever releases a lock does not look at what the answer shows: that the next one has left, say. */
+    /** A releasing client ignores the response. If its successor has left, it must grant the next claim at once. */
     REST_LEFT_TO_OTHERS,
-    /** A ticket is told the number that it would get if the inbox stayed as it is. */
+    /** A ticket gets its number from its place in the inbox, whose order may still change. */
     NUMBER_GUESSED,
-    /** Claims lose their mode on the way: all of a semaphore becomes one permit, exclusive becomes shared. */
+    /** A stored claim loses its mode: a whole semaphore becomes one permit, and exclusive becomes shared. */
     MODE_LOST,
-    /** A snapshot leaves out who waits. */
+    /** A snapshot omits the waiters. */
     SNAPSHOT_FORGETS_QUEUE,
-    /** A snapshot leaves out the replies that are remembered. */
+    /** A snapshot omits the remembered replies, which a retry after a restart needs. */
     SNAPSHOT_FORGETS_REPLIES,
-    /** A replica passes over an entry. */
+    /** A replica skips an entry. */
     REPLICA_SKIPS_ENTRY,
     /** A replica applies an entry twice. */
     REPLICA_APPLIES_TWICE,
-    /** A replica applies the first entry twice after it began to follow anew. */
+    /** A replica that rejoins applies the first entry a second time. */
     REJOIN_APPLIES_TWICE,
-    /** A replica believes any snapshot, and compares no digest. */
+    /** A replica accepts a snapshot without comparing its digest, and so spreads its writer's mistake. */
     DIGEST_UNVERIFIED,
-    /** A log does not tell those who follow it that it has lost its latest entries. */
+    /** A log does not tell its participants that it has lost entries which they have read. */
     LOSS_OF_TAIL_UNTOLD,
-    /** A replica applies entries with its own time instead of theirs. */
+    /** A replica applies an entry with its own time instead of the entry's, so replicas differ. */
     REPLICA_TAKES_ITS_TIME,
-    /** After a loss of its latest entries a log does not lift the counter of tokens. */
+    /** A log that has lost its latest entries does not raise its counter, and so repeats tokens. */
     LIFT_FORGOTTEN,
-    /** The verdict that a session is dead is not compared with the session and the term any more. */
+    /** An expiry is applied without checking the session and the term, so a late one ends a renewed session. */
     EXPIRY_UNCHECKED,
-    /** A request that is sent again gets a new number. */
+    /** A retry gets a new number, which makes it a second request. */
     RETRY_RENUMBERED,
-    /** The time of a silent session begins anew over and over. */
+    /** The lease of a silent session restarts again and again, so the session never ends. */
     EXPIRY_BEGINS_ANEW,
-    /** A server acknowledges heartbeats without making sure that it is still the leader. */
+    /**
+     * A server acknowledges heartbeats without confirming that it still leads, so a deposed leader keeps sessions
+     * alive.
+     */
     BEAT_ACKNOWLEDGED_ALONE,
-    /** A service that is asked how the claims of a session stand leaves out those that hold. */
+    /** A service omits the holds of a resumed session, so its client believes that it has lost them. */
     RESUME_FORGETS_GRANTS,
-    /** A service goes on telling a session on the line that has ended. */
+    /** A service sends a resumed session's events to its old connection. */
     TOLD_ON_THE_OLD_LINE,
-    /** A call that arrives late on an older line has the session told there again. */
+    /** A late call on an old connection moves the session back to that connection. */
     LATE_LINE_TAKES_SESSION,
-    /** What was not answered on a line that ended is not said again. */
+    /** A client does not resend the calls that were unanswered when its connection ended. */
     LINE_END_FORGETS_CALLS,
-    /** A release that the service has accepted ahead of its answer is never sent again. */
+    /** A client does not resend a release that was only accepted, and that a failing leader can lose. */
     ACCEPTED_RELEASE_FORGOTTEN,
-    /** A service accepts a release without looking whether its hold is still there. */
+    /** A service accepts a release ahead of the log without checking that its hold still exists. */
     RELEASE_ACCEPTED_BLINDLY,
-    /** A claim over several locks is sent as a claim on one. */
+    /** A claim on several locks is sent as a claim on one. */
     TOGETHER_APART,
-    /** Callers do not say who they are, so that nobody can see that they wait for each other. */
+    /** Claims name no actor, so no deadlock among them can be detected. */
     DEADLOCK_UNNOTICED,
-    /** The resource takes an operation that is submitted again for a new one, as if it had a new id. */
+    /** A resubmitted operation gets a new id, so the resource cannot know that it is done. */
     WORK_RENUMBERED,
-    /** An operation with an unknown outcome is taken for done. */
+    /** An operation with an unknown outcome counts as done, instead of being submitted again. */
     WORK_TAKEN_FOR_DONE,
-    /** A holder gives the results of merged work to others than those who wait for them. */
+    /** A holder delivers the results of merged work to the wrong claims. */
     RESULTS_MIXED_UP,
-    /** A worker whose transaction got no answer reports that it has failed. */
+    /** A worker reports a transaction without a response as failed, although it may have been committed. */
     UNKNOWN_WORK_CALLED_FAILED,
-    /** A client reports the operations of a failed claim as not applied. */
+    /** A client reports the operations of a failed claim as not applied, although a holder may have applied them. */
     SENT_WORK_CALLED_UNSEEN,
-    /** The resource does not remember that an operation has failed. */
+    /** The resource forgets that an operation has failed, so a late copy applies it. */
     FAILURE_FORGOTTEN,
-    /** The resource looks at no token. */
+    /** The resource checks no token. A lock alone does not stop a late holder. */
     RESOURCE_UNFENCED;
 
     /**

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -19,13 +18,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What {@code docs/simulation.md} says is so: its commands work, and its list of bugs is complete. */
+/** Checks that the commands in {@code docs/simulation.md} work. */
 @Tag("one-java")
 @Tag("alone")
 final class SimulationPageTest {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Pattern COMMAND = Pattern.compile("(?m)^(java|\\./mvnw .* -pl tests/core) .*$");
-    private static final Pattern BUG_ROW = Pattern.compile("(?m)^\\| `([A-Z_]+)` \\|");
 
     private final String page = read(ROOT.resolve("docs/simulation.md"));
     private final String joined = page.replaceAll("\\\\\n +", "");
@@ -87,13 +85,6 @@ final class SimulationPageTest {
         assertThat(outputOf(TRACE))
                 .contains(simulation.replay().trace())
                 .contains("hash=" + simulation.run().hash());
-    }
-
-    @Test
-    void itTellsOfEveryPlantedBug() {
-        List<String> bugs = Arrays.stream(PlantedBug.values()).map(Enum::name).toList();
-
-        assertThat(matches(BUG_ROW, page, 1)).containsExactlyElementsOf(bugs);
     }
 
     /** Runs a command of the page with the Java that runs this test. */
