@@ -77,10 +77,6 @@ final class EtcdBackend implements StoreBackend {
         return new EtcdBackend(EtcdClient.connect(address, timeout, time), address.prefix(), time);
     }
 
-    private EtcdLockKeys keys(LockName name) {
-        return new EtcdLockKeys(locks + name.value());
-    }
-
     @Override
     public LockRecord read(LockName name) {
         return bounds.with(
@@ -91,10 +87,12 @@ final class EtcdBackend implements StoreBackend {
 
     @Override
     public List<LockRecord> readAll(List<LockName> names) {
-        List<List<KeyValue>> found = client.ranges(
-                names.stream().map(name -> keys(name).documentAndInbox()).toList(), client.deadline());
+        List<EtcdLockKeys> all =
+                names.stream().map(name -> bounds.keys(locks + name.value())).toList();
+        List<List<KeyValue>> found =
+                client.ranges(all.stream().map(EtcdLockKeys::documentAndInbox).toList(), client.deadline());
         return IntStream.range(0, names.size())
-                .mapToObj(i -> keys(names.get(i)).record(found.get(i)))
+                .mapToObj(i -> all.get(i).record(found.get(i)))
                 .toList();
     }
 

@@ -87,17 +87,27 @@ final class EtcdClient implements AutoCloseable {
         return callIdempotent(EtcdMethods.RANGE, EtcdRequests.range(keys), deadline);
     }
 
-    /** Reads many ranges in few requests, without a write. Returns the entries of each range. */
-    List<List<KeyValue>> ranges(List<EtcdRequests.KeyRange> ranges, long deadline) {
+    /** Returns the entries of each group of ranges, with few requests and no write. A group is read at one revision. */
+    List<List<KeyValue>> ranges(List<List<EtcdRequests.KeyRange>> groups, long deadline) {
         List<List<KeyValue>> found = new ArrayList<>();
-        for (List<Operation> reads :
-                EtcdRequests.chunks(ranges.stream().map(EtcdRequests::get).toList(), RANGES_PER_TXN)) {
-            callIdempotent(EtcdMethods.TXN, EtcdRequests.txn(reads), deadline)
-                    .getResultsList()
-                    .forEach(result -> found.add(result.getRange().getKvsList()));
-        }
-        if (found.size() != ranges.size()) {
-            throw new BackendUnavailableException("The response of etcd is incomplete. address=" + address, null);
+        while (found.size() < groups.size()) {
+            List<Operation> reads = new ArrayList<>();
+            int end = found.size();
+            while (end < groups.size() && reads.size() + groups.get(end).size() <= RANGES_PER_TXN) {
+                groups.get(end++).forEach(range -> reads.add(EtcdRequests.get(range)));
+            }
+            TxnResponse response = callIdempotent(EtcdMethods.TXN, EtcdRequests.txn(reads), deadline);
+            if (response.getResultsCount() != reads.size()) {
+                throw new BackendUnavailableException("The response of etcd is incomplete. address=" + address, null);
+            }
+            int result = 0;
+            for (List<EtcdRequests.KeyRange> group : groups.subList(found.size(), end)) {
+                List<KeyValue> entries = new ArrayList<>();
+                for (int i = 0; i < group.size(); i++) {
+                    entries.addAll(response.getResults(result++).getRange().getKvsList());
+                }
+                found.add(entries);
+            }
         }
         return found;
     }

@@ -6,6 +6,7 @@ import io.locker.spi.TimeSource;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -22,17 +23,21 @@ final class EtcdInboxBounds {
     static final String ORDERED = "~";
     static final long WINDOW = 256;
 
-    /** A restore of etcd invalidates the bounds, and a client does not always notice one. */
-    private static final long MAX_AGE = TimeUnit.SECONDS.toNanos(5);
+    /**
+     * A restore of etcd invalidates the bounds, and a client does not always notice one. Until they expire, it may
+     * overlook a restored request, which the client that posted it still sees. Each expiry costs one walk per lock.
+     */
+    private static final long MAX_AGE = TimeUnit.MINUTES.toNanos(1);
 
     private final TimeSource time;
     private volatile Bounds current;
 
-    private record Bounds(long createdAt, Map<String, String> byDocument) {}
+    /** The bounds of one period, and the documents that had a bound in the period before. */
+    private record Bounds(long createdAt, Map<String, String> byDocument, Set<String> busyBefore) {}
 
     EtcdInboxBounds(TimeSource time) {
         this.time = time;
-        current = new Bounds(time.nanos(), new ConcurrentHashMap<>());
+        current = new Bounds(time.nanos(), new ConcurrentHashMap<>(), Set.of());
     }
 
     /** Returns the start of the ordered ids for a revision. */
@@ -40,19 +45,38 @@ final class EtcdInboxBounds {
         return ORDERED + HexFormat.of().toHexDigits(Math.max(0, revision));
     }
 
+    /** Returns the keys of a lock, for a request whose result need not advance the bound. */
+    EtcdLockKeys keys(String document) {
+        return keys(unexpired(), document);
+    }
+
     /** Runs a request with the keys of a lock, and advances the lock's bound by the record in its result. */
     <T> T with(String document, Function<EtcdLockKeys, T> request, Function<T, LockRecord> recordOf) {
-        if (time.nanos() - current.createdAt() > MAX_AGE) {
-            current = new Bounds(time.nanos(), new ConcurrentHashMap<>());
-        }
-        Map<String, String> bounds = current.byDocument();
-        T result = request.apply(new EtcdLockKeys(document, bounds.getOrDefault(document, ORDERED)));
+        Bounds bounds = unexpired();
+        T result = request.apply(keys(bounds, document));
         LockRecord record = recordOf.apply(result);
-        // A lock without waiters needs no bound, and is cheaper to read as one range.
-        if (record.document() != null && (!record.inbox().isEmpty() || bounds.containsKey(document))) {
-            bounds.put(document, lowerBound(record));
+        // A lock that has had no waiters needs no bound, and is cheaper to read as one range.
+        boolean busy = !record.inbox().isEmpty()
+                || bounds.byDocument().containsKey(document)
+                || bounds.busyBefore().contains(document);
+        if (record.document() != null && busy) {
+            bounds.byDocument().put(document, lowerBound(record));
         }
         return result;
+    }
+
+    private Bounds unexpired() {
+        Bounds bounds = current;
+        if (time.nanos() - bounds.createdAt() >= MAX_AGE) {
+            bounds = new Bounds(
+                    time.nanos(), new ConcurrentHashMap<>(), bounds.byDocument().keySet());
+            current = bounds;
+        }
+        return bounds;
+    }
+
+    private static EtcdLockKeys keys(Bounds bounds, String document) {
+        return new EtcdLockKeys(document, bounds.byDocument().getOrDefault(document, ORDERED));
     }
 
     private static String lowerBound(LockRecord record) {

@@ -58,11 +58,11 @@ record EtcdLockKeys(String document, String lowerBound) {
     }
 
     List<Operation> getRecord() {
-        return between(document, inboxMarker()).stream().map(EtcdRequests::get).toList();
+        return documentAndInbox().stream().map(EtcdRequests::get).toList();
     }
 
-    KeyRange documentAndInbox() {
-        return KeyRange.between(document, inboxMarker());
+    List<KeyRange> documentAndInbox() {
+        return between(document, inboxMarker());
     }
 
     /** Returns the keys and values that all ranges of a transaction found. */

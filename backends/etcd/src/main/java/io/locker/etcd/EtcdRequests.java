@@ -183,7 +183,7 @@ final class EtcdRequests {
                 .toList());
     }
 
-    static List<List<Operation>> chunks(List<Operation> operations, int size) {
+    private static List<List<Operation>> chunks(List<Operation> operations, int size) {
         List<List<Operation>> chunks = new ArrayList<>();
         for (int from = 0; from < operations.size(); from += size) {
             chunks.add(operations.subList(from, Math.min(operations.size(), from + size)));

@@ -217,6 +217,9 @@ final class EtcdBackendTest {
             assertThat(busy.read(NAME).inbox())
                     .as("the range of taken requests is not read")
                     .isEqualTo(inbox);
+            assertThat(busy.readAll(List.of(NAME, new LockName("free"), NAME)))
+                    .extracting(LockRecord::inbox)
+                    .containsExactly(inbox, List.of(), inbox);
         }
     }
 
