@@ -45,6 +45,17 @@ final class MissingStoreTest extends CommandTest {
     }
 
     @Test
+    void watchWaitsForTheStoreAndCreatesNone() {
+        TestProcess watch = locker("watch", "--every", "50ms");
+        watch.awaitErr("No lock store");
+        assertThat(file("locks")).doesNotExist();
+
+        hold("a");
+
+        watch.awaitOut("a  held by");
+    }
+
+    @Test
     void aDirectoryWithoutAStoreStaysEmpty() throws IOException {
         TestProcess list = locker("ls", "--at", "file:" + Files.createDirectory(file("other")));
 
