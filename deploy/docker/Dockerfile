@@ -1,4 +1,4 @@
-# The lock server and the command, from the tarball. Keep only one version of it in target/dist.
+# The lock server and the command, from the tarball. Keep only one version of the tarball in target/dist.
 #   deploy/package && docker build -f deploy/docker/Dockerfile -t locker-server target/dist
 FROM eclipse-temurin:17-jre
 RUN useradd --system --create-home --uid 10001 locker && mkdir /data && chown locker /data

@@ -1,5 +1,5 @@
 # Three nodes on one machine, to try a cluster: docker compose -f deploy/docker/compose.yaml up
-# Only nodes and clients in this network reach them, and 7420 of the first node from the machine itself.
+# The nodes are reachable only within this network, except that the host can reach the first node's ports 7420 and 7421.
 x-node: &node
   image: locker-server
   environment: &environment

@@ -1,15 +1,15 @@
-# Three nodes of the lock server, each with a disk of its own, of which at most one is taken down on purpose at a time.
+# Three nodes of the lock server, each with its own volume. A voluntary disruption takes down one node at most.
 #
-# A pod whose volume is lost comes back with an empty one, and is ready once the other two have taken it in:
+# A pod whose volume is lost restarts with an empty one, and becomes ready once the other two have admitted it:
 #   kubectl delete pvc data-locker-1 --wait=false && kubectl delete pod locker-1
-# Never give it a volume that was made from an older snapshot: it would not know what it has promised since.
+# Never restore a volume from an older snapshot: the node would forget its later votes and log entries.
 apiVersion: v1
 kind: Service
 metadata:
   name: locker
 spec:
   clusterIP: None
-  # Nodes find each other before they serve.
+  # The nodes must find each other before they are ready.
   publishNotReadyAddresses: true
   selector: {app: locker}
   ports:
@@ -33,7 +33,7 @@ metadata:
 spec:
   serviceName: locker
   replicas: 3
-  # The first time all of them have to run before one is ready.
+  # On the first start, all pods must be running before any becomes ready.
   podManagementPolicy: Parallel
   selector:
     matchLabels: {app: locker}
@@ -68,9 +68,9 @@ spec:
             - {name: LOCKER_SERVER_HOST, value: $(POD).locker}
             - {name: LOCKER_SERVER_LISTEN, value: 0.0.0.0}
             - {name: LOCKER_SERVER_NODES, value: "locker-0.locker,locker-1.locker,locker-2.locker"}
-            # Network policies must keep others away, or set tls and access instead of this.
+            # Restrict access with network policies, or replace this setting with tls and access.
             - {name: LOCKER_SERVER_INSECURE, value: "true"}
-            # By which programs in other namespaces call the nodes, beside the full names.
+            # The host names that clients in other namespaces use, in addition to the fully qualified ones.
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - {name: LOCKER_SERVER_HTTP_HOSTS, value: "locker.$(NAMESPACE),*.locker.$(NAMESPACE)"}

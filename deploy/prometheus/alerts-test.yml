@@ -14,7 +14,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: locker, severity: critical}
             exp_annotations:
-              summary: No node serves. Bring a majority of the nodes back.
+              summary: No node is serving clients. Bring a majority of the nodes back online.
   - interval: 1m
     input_series:
       - {series: 'up{job="locker",instance="a"}', values: 1x20 0x39}
@@ -37,7 +37,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: locker, severity: critical}
             exp_annotations:
-              summary: Prometheus reaches no node.
+              summary: Prometheus cannot reach any node.
   - interval: 1m
     input_series:
       - {series: 'locker_raft_unreachable_members{job="locker",instance="a"}', values: 0x17 1x42}
@@ -48,7 +48,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: locker, severity: warning}
             exp_annotations:
-              summary: A member does not answer the leader, whose log names it.
+              summary: A member is not responding to the leader. The leader's log names the member.
   - interval: 1m
     input_series:
       - {series: 'locker_raft_term{job="locker",instance="a"}', values: 1x10 2x9 3+1x39}
@@ -72,7 +72,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: locker, severity: warning}
             exp_annotations:
-              summary: A tenth of the claims that queue wait for more than 30 seconds.
+              summary: A tenth of the queued claims wait for more than 30 seconds.
   - interval: 1m
     input_series:
       - {series: 'locker_longest_queue{job="locker",instance="a"}', values: 100x20 101x39}
@@ -83,7 +83,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: locker, severity: warning}
             exp_annotations:
-              summary: More than 100 claims wait for one lock. Find it with locker ls.
+              summary: More than 100 claims are waiting for one lock. Find it with locker ls.
   - interval: 1m
     input_series:
       - {series: 'locker_oldest_hold_seconds{job="locker",instance="a"}', values: 20400+60x60}
@@ -106,7 +106,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: locker, instance: a, severity: critical}
             exp_annotations:
-              summary: Less than a tenth of the disk is free. The node stops when it is full.
+              summary: Less than a tenth of the disk is free. The node stops when the disk is full.
   - interval: 1m
     input_series:
       - {series: 'locker_fsync_seconds_bucket{job="locker",instance="a",le="0.1"}', values: 0+60x20 1200x39}
@@ -130,7 +130,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: locker, instance: a, severity: critical}
             exp_annotations:
-              summary: A write to the log does not end. Check the disk.
+              summary: A write to the log has stalled. Check the disk.
   - interval: 1m
     input_series:
       - {series: 'locker_heap_used_bytes{job="locker",instance="a"}', values: 95x4 30 95x6 30 95x46}
@@ -142,7 +142,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: locker, instance: a, severity: warning}
             exp_annotations:
-              summary: The heap stays above 85 %. Give the node more with -Xmx.
+              summary: Heap usage stays above 85%. Increase the node's heap with -Xmx.
   - interval: 1m
     input_series:
       - {series: 'locker_table_bytes{job="locker",instance="a"}', values: 89x20 91x39}
@@ -154,4 +154,4 @@ tests:
         exp_alerts:
           - exp_labels: {job: locker, severity: critical}
             exp_annotations:
-              summary: The leader will soon refuse new locks. Give all nodes more heap.
+              summary: The leader will soon refuse new locks. Increase the heap on all nodes.

@@ -1,5 +1,5 @@
 # Alerts for the lock server. Scrape each cluster as one job with "locker" in its name, at least once a minute.
-# The limits for waits, queues and holds depend on your programs: the leader of an election holds its lock for days.
+# The thresholds for waits, queues and holds depend on your programs: the leader of an election holds its lock for days.
 groups:
   - name: locker
     rules:
@@ -8,7 +8,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: No node serves. Bring a majority of the nodes back.
+          summary: No node is serving clients. Bring a majority of the nodes back online.
       - alert: LockerNodeDown
         expr: up{job=~".*locker.*"} == 0
         for: 3m
@@ -20,13 +20,13 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: Prometheus reaches no node.
+          summary: Prometheus cannot reach any node.
       - alert: LockerMemberUnreachable
         expr: max by (job) (locker_raft_unreachable_members) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: A member does not answer the leader, whose log names it.
+          summary: A member is not responding to the leader. The leader's log names the member.
       - alert: LockerFrequentElections
         expr: max by (job) (changes(locker_raft_term[15m])) > 4
         for: 1m
@@ -38,13 +38,13 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: A tenth of the claims that queue wait for more than 30 seconds.
+          summary: A tenth of the queued claims wait for more than 30 seconds.
       - alert: LockerLongQueue
         expr: max by (job) (locker_longest_queue) > 100
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: More than 100 claims wait for one lock. Find it with locker ls.
+          summary: More than 100 claims are waiting for one lock. Find it with locker ls.
       - alert: LockerOldHold
         expr: max by (job) (locker_oldest_hold_seconds) > 6 * 3600
         for: 5m
@@ -56,7 +56,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: Less than a tenth of the disk is free. The node stops when it is full.
+          summary: Less than a tenth of the disk is free. The node stops when the disk is full.
       - alert: LockerSlowFsync
         expr: histogram_quantile(0.99, rate(locker_fsync_seconds_bucket[5m])) > 0.1
         for: 10m
@@ -68,16 +68,16 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: A write to the log does not end. Check the disk.
+          summary: A write to the log has stalled. Check the disk.
       - alert: LockerHeapAlmostFull
         expr: min_over_time(locker_heap_used_bytes[10m]) / locker_heap_max_bytes > 0.85
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: The heap stays above 85 %. Give the node more with -Xmx.
+          summary: Heap usage stays above 85%. Increase the node's heap with -Xmx.
       - alert: LockerTableAlmostFull
         expr: max by (job) (locker_table_bytes / locker_table_limit_bytes) > 0.9
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: The leader will soon refuse new locks. Give all nodes more heap.
+          summary: The leader will soon refuse new locks. Increase the heap on all nodes.
