@@ -11,7 +11,7 @@
 
   <artifactId>locker-guards</artifactId>
   <name>Locker guards</name>
-  <description>The checks of fencing tokens at the protected things: databases, Redis, HTTP, files.</description>
+  <description>Fencing token checks for protected resources: databases, Redis, HTTP services and files.</description>
 
   <properties>
     <module.name>io.locker.guards</module.name>

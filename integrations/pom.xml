@@ -12,7 +12,7 @@
   <artifactId>locker-integrations</artifactId>
   <packaging>pom</packaging>
   <name>Locker's integrations</name>
-  <description>What the adapters to other frameworks have in common. The top POM lists them.</description>
+  <description>The parent POM of the framework integrations. The root POM lists the modules.</description>
 
   <properties>
     <doclint.packages>${module.name}</doclint.packages>

@@ -11,7 +11,7 @@
 
   <artifactId>locker-ui</artifactId>
   <name>Locker web page</name>
-  <description>What operators see of a backend: the model and the web page. Used by the command and the server.</description>
+  <description>The web page for operators, and its model. Used by the command and the server.</description>
 
   <properties>
     <module.name>io.locker.ui</module.name>

@@ -12,7 +12,7 @@
 
   <artifactId>locker-etcd</artifactId>
   <name>Locker on etcd</name>
-  <description>The backend on etcd, and its guard.</description>
+  <description>The etcd backend and its guard.</description>
 
   <properties>
     <module.name>io.locker.etcd</module.name>

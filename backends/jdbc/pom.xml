@@ -12,7 +12,7 @@
 
   <artifactId>locker-jdbc</artifactId>
   <name>Locker on JDBC</name>
-  <description>The file backend (SQLite, the embedded default), PostgreSQL, MySQL and MariaDB.</description>
+  <description>The backends for files (SQLite, the embedded default), PostgreSQL, MySQL and MariaDB.</description>
 
   <properties>
     <module.name>io.locker.jdbc</module.name>

@@ -12,7 +12,7 @@
 
   <artifactId>locker-kafka</artifactId>
   <name>Locker on Kafka</name>
-  <description>The backend on Kafka: each lock's log is a partition of a topic.</description>
+  <description>The Kafka backend, in which each lock's log is a partition of a topic.</description>
 
   <properties>
     <!-- Brokers compute much, above all when they start. -->

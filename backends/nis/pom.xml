@@ -12,7 +12,7 @@
 
   <artifactId>locker-nis</artifactId>
   <name>Locker on NIS</name>
-  <description>The backend on a NIS domain, and the NIS map of locks.</description>
+  <description>The NIS backend, and the NIS map of locks.</description>
 
   <properties>
     <module.name>io.locker.nis</module.name>

@@ -12,7 +12,7 @@
 
   <artifactId>locker-rabbitmq</artifactId>
   <name>Locker on RabbitMQ</name>
-  <description>The backend on a stream of RabbitMQ.</description>
+  <description>The RabbitMQ backend, which uses a stream.</description>
 
   <properties>
     <module.name>io.locker.rabbitmq</module.name>

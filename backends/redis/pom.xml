@@ -12,7 +12,7 @@
 
   <artifactId>locker-redis</artifactId>
   <name>Locker on Redis</name>
-  <description>The backend on Redis and Valkey: alone, with Sentinel, or in a cluster.</description>
+  <description>The backend for Redis and Valkey: standalone, with Sentinel, or in a cluster.</description>
 
   <properties>
     <module.name>io.locker.redis</module.name>

@@ -12,7 +12,7 @@
 
   <artifactId>locker-remote-shaded</artifactId>
   <name>Locker on its own server, in one jar</name>
-  <description>The backend that talks to Locker's own lock server, with all that it needs under names of its own.</description>
+  <description>The backend for Locker's own lock server, with its dependencies shaded and relocated.</description>
 
   <properties>
     <module.name>io.locker.remote</module.name>

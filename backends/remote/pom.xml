@@ -12,7 +12,7 @@
 
   <artifactId>locker-remote</artifactId>
   <name>Locker on its own server</name>
-  <description>The backend that talks to Locker's own lock server.</description>
+  <description>The backend for Locker's own lock server.</description>
 
   <properties>
     <module.name>io.locker.remote</module.name>

@@ -11,8 +11,8 @@
   </parent>
 
   <artifactId>locker-wire</artifactId>
-  <name>Locker wire</name>
-  <description>What the lock server and its clients say to each other.</description>
+  <name>Locker wire protocol</name>
+  <description>The gRPC protocol between the lock server and its clients.</description>
 
   <properties>
     <module.name>io.locker.wire</module.name>

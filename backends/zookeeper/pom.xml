@@ -12,7 +12,7 @@
 
   <artifactId>locker-zookeeper</artifactId>
   <name>Locker on ZooKeeper</name>
-  <description>The backend on ZooKeeper, and its guard.</description>
+  <description>The ZooKeeper backend and its guard.</description>
 
   <properties>
     <module.name>io.locker.zookeeper</module.name>

@@ -10,7 +10,7 @@
   <packaging>pom</packaging>
 
   <name>Locker BOM</name>
-  <description>Versions of Locker's artifacts that belong together.</description>
+  <description>A bill of materials with matching versions of Locker's artifacts.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

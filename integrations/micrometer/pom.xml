@@ -11,7 +11,7 @@
 
   <artifactId>locker-micrometer</artifactId>
   <name>Locker for Micrometer</name>
-  <description>Metrics and traces of a client's locks, by Micrometer.</description>
+  <description>Micrometer metrics and traces for a client's locks.</description>
 
   <properties>
     <module.name>io.locker.micrometer</module.name>

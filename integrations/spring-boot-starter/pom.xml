@@ -11,7 +11,7 @@
 
   <artifactId>locker-spring-boot-starter</artifactId>
   <name>Locker for Spring Boot</name>
-  <description>A Locker bean, the annotation Locked, metrics and an actuator endpoint.</description>
+  <description>A Locker bean, the @Locked annotation, metrics and an actuator endpoint.</description>
 
   <properties>
     <module.name>io.locker.spring</module.name>

@@ -11,7 +11,7 @@
 
   <artifactId>locker-test</artifactId>
   <name>Locker for unit tests</name>
-  <description>A Locker in memory that fails on command, for the tests of applications.</description>
+  <description>An in-memory Locker that fails on demand, for testing applications.</description>
 
   <properties>
     <module.name>io.locker.test</module.name>
