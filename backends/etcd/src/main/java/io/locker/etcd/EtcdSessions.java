@@ -169,8 +169,9 @@ final class EtcdSessions implements StoreSessions {
     /** Only reads: etcd deletes the keys of expired leases by itself. */
     @Override
     public Set<String> bury(Set<String> suspects) {
-        List<List<KeyRange>> keys =
-                suspects.stream().map(session -> List.of(KeyRange.only(key(session)))).toList();
+        List<List<KeyRange>> keys = suspects.stream()
+                .map(session -> List.of(KeyRange.only(key(session))))
+                .toList();
         Set<String> living = client.ranges(keys, client.deadline()).stream()
                 .flatMap(List::stream)
                 .map(entry -> entry.getKey().toStringUtf8())
