@@ -171,7 +171,7 @@ final class RabbitSecurityTest {
     void aFileWithoutCertificatesIsNamed() {
         assertThatThrownBy(() -> Locker.open("rabbitmqs://127.0.0.1:1/?ca=/no/such/file.pem"))
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageContaining("ca=/no/such/file.pem");
+                .hasMessageContaining("file=/no/such/file.pem");
     }
 
     @Test
