@@ -104,7 +104,12 @@ class ManyElectionsTest {
             });
             scene.pass(Duration.ofSeconds(10));
 
-            assertThat(reasons).singleElement().asString().contains("cannot campaign", "The store is silent.");
+            // The session may expire before the first candidate has sent its claim.
+            assertThat(reasons)
+                    .singleElement()
+                    .asString()
+                    .contains("cannot campaign")
+                    .containsAnyOf("The store is silent.", "The session ended");
         } finally {
             logger.setFilter(null);
         }
