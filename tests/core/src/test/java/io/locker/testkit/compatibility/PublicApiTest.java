@@ -13,6 +13,6 @@ class PublicApiTest extends ApiContract {
 
     @Override
     protected Path module() {
-        return super.module().resolveSibling("core");
+        return super.module().resolve("../../core").normalize();
     }
 }
