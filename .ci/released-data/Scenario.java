@@ -13,6 +13,7 @@ import io.locker.spi.LockRecord;
 import io.locker.spi.LogBackend;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
+import io.locker.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -145,11 +146,13 @@ final class Scenario {
         }
         scenario.queueAndAttach();
         scenario.report(out);
-        Thread.sleep(1_000); // the follower has a thread of its own
         LogBackend.Snapshot snapshot = reader.newest().orElseThrow();
+        // The follower has its own thread. Once it has read this marker, it has read all earlier entries.
+        long end = reader.append("end");
+        Await.until("the follower catches up", () -> entries.stream().anyMatch(entry -> entry.index() == end));
         List<String> records = new ArrayList<>(List.of(snapshot.index() + "\n" + snapshot.text()));
         entries.stream()
-                .filter(entry -> entry.index() > snapshot.index())
+                .filter(entry -> entry.index() > snapshot.index() && entry.index() < end)
                 .forEach(e -> records.add(e.index() + " " + e.time() + " " + e.epoch() + "\n" + e.text()));
         writeRecords(out.resolve("log.txt"), records);
     }

@@ -60,6 +60,11 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
+      <artifactId>locker-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.locker</groupId>
       <artifactId>locker-server</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,5 +1,6 @@
 package io.locker.benchmarks;
 
+import io.locker.testkit.TestProcess;
 import io.locker.benchmarks.lab.JavaProcess;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;
@@ -86,18 +87,11 @@ final class CommandStartupTrial implements Trial {
         }
     }
 
-    private static long run(List<String> command, ScratchDirectory scratch) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
-        builder.environment().put("LOCKER_AT", scratch.locks());
+    private static long run(List<String> command, ScratchDirectory scratch) {
+        TestProcess.Builder builder = TestProcess.command(command).environment("LOCKER_AT", scratch.locks()).pipeOutput().inheritErrors();
         long begin = System.nanoTime();
-        int code = builder.start().waitFor();
-        long took = System.nanoTime() - begin;
-        if (code != 0) {
-            throw new IOException("The command failed. code=" + code + " command=" + command);
-        }
-        return took;
+        builder.run().requireSuccess(); // the command prints at most one line, which fits into the pipe
+        return System.nanoTime() - begin;
     }
 
     private static List<String> row(Contestant contestant, Samples bare) {

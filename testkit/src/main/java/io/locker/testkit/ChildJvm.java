@@ -22,6 +22,15 @@ public final class ChildJvm {
     private ChildJvm() {}
 
     /**
+     * Returns the {@code java} program of this process.
+     *
+     * @return its path
+     */
+    public static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    /**
      * Returns a command that starts the Java of this process with {@link #QUICK_START}.
      *
      * @param words further options, the main class, and its arguments
@@ -29,7 +38,7 @@ public final class ChildJvm {
      */
     public static List<String> command(String... words) {
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(java());
         command.addAll(QUICK_START);
         command.addAll(List.of(words));
         return command;

@@ -17,14 +17,7 @@ public final class Signals {
      * @param pid a process, or the negative id of a process group
      */
     public static void send(String name, long pid) {
-        Process kill;
-        try {
-            kill = new ProcessBuilder("sh", "-c", "kill -s " + name + " -- " + pid).start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        Await.until("the signal is sent", () -> !kill.isAlive());
-        if (kill.exitValue() != 0) {
+        if (TestProcess.command("sh", "-c", "kill -s " + name + " -- " + pid).run().exitCode() != 0) {
             throw new AssertionError("The signal could not be sent. signal=" + name + " pid=" + pid);
         }
         if (name.equals("STOP")) {

@@ -3,6 +3,7 @@ package io.locker.rabbitmq;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.testkit.TestProcess;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
@@ -68,11 +69,6 @@ final class RabbitMemoryAlarmTest {
         List<String> command = new ArrayList<>(List.of(
                 Files.isExecutable(DEBIANS) ? DEBIANS.toString() : "rabbitmqctl", "-n", node, "--erlang-cookie", node));
         command.addAll(List.of(words));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("ERL_EPMD_PORT", epmdPort);
-        builder.environment().put("HOME", home.toString());
-        Process process = builder.start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(said).isZero();
+        TestProcess.command(command).environment("ERL_EPMD_PORT", epmdPort).environment("HOME", home.toString()).run().requireSuccess();
     }
 }

@@ -1,5 +1,6 @@
 package io.locker.rabbitmq;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.RabbitLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -12,16 +13,12 @@ import java.util.UUID;
 /** Three nodes of RabbitMQ in one cluster. */
 final class RabbitTestCluster implements AutoCloseable {
     private final List<TestServer> nodes = new ArrayList<>();
-    private final Process epmd;
+    private final TestProcess epmd;
 
     /** Through one {@code epmd} the nodes find one another. It is nobody's part, because each node may be killed. */
     RabbitTestCluster(RabbitLaunchConfig base) {
         int port = TestServers.freePort();
-        try {
-            epmd = new ProcessBuilder("epmd", "-port", "" + port, "-address", "127.0.0.1").start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        epmd = TestProcess.command("epmd", "-port", "" + port, "-address", "127.0.0.1").start();
         String name = "locker" + UUID.randomUUID().toString().substring(0, 8);
         RabbitLaunchConfig kind = base.with(
                 "cluster_formation.peer_discovery_backend = classic_config",
@@ -39,7 +36,7 @@ final class RabbitTestCluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(TestServer::close);
-        epmd.destroyForcibly();
+        epmd.close();
     }
 
     /** The address of all nodes, the one with this number first. */

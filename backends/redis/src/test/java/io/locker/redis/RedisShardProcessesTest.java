@@ -2,6 +2,7 @@ package io.locker.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.api.ShardGroup;
 import io.locker.testkit.Await;
@@ -32,27 +33,19 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "The processes must share one monotonic clock.")
 final class RedisShardProcessesTest {
     private final RedisTestStore store = RedisTestStore.shared();
-    private final List<Process> processes = new ArrayList<>();
+    private final List<TestProcess> processes = new ArrayList<>();
 
     @TempDir
     Path folder;
 
     @AfterEach
     void stopMembers() {
-        processes.forEach(Process::destroyForcibly);
+        processes.forEach(TestProcess::close);
     }
 
-    private void startMember() throws IOException {
+    private void startMember() {
         String name = "member-" + processes.size();
-        processes.add(new ProcessBuilder(ChildJvm.command(
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        ShardMemberProcess.class.getName(),
-                        store.uri(),
-                        name))
-                .redirectOutput(folder.resolve(name).toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start());
+        processes.add(TestProcess.java(List.of(), ShardMemberProcess.class, store.uri(), name).appendOutputTo(folder.resolve(name)).separateErrors().start());
     }
 
     @Test
@@ -67,20 +60,20 @@ final class RedisShardProcessesTest {
             Map<String, String> six = settle(group, 6, "join");
             assertThat(moved(five, six)).isEqualTo(166);
 
-            processes.get(0).destroyForcibly();
+            processes.get(0).kill();
             assertThat(moved(six, settle(group, 5, "kill"))).isBetween(166L, 167L);
-            Signals.send("STOP", processes.get(1).pid());
+            processes.get(1).signal("STOP");
             settle(group, 4, "freeze");
-            Signals.send("CONT", processes.get(1).pid());
+            processes.get(1).signal("CONT");
             settle(group, 5, "thaw");
-            processes.get(2).getOutputStream().close();
+            processes.get(2).closeInput();
             settle(group, 4, "close");
         }
-        for (Process process : processes) {
-            process.getOutputStream().close();
+        for (TestProcess process : processes) {
+            process.closeInput();
         }
-        for (Process process : processes) {
-            process.waitFor();
+        for (TestProcess process : processes) {
+            process.awaitEnd();
         }
         checkReports();
     }

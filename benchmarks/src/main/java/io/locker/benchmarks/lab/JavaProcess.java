@@ -1,5 +1,8 @@
 package io.locker.benchmarks.lab;
 
+import io.locker.testkit.TestProcess;
+import java.time.Duration;
+import io.locker.testkit.ChildJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,12 +13,14 @@ import java.util.List;
 
 /** Another process that runs one of these classes, and is told by lines when to go on. It ends with this one. */
 public final class JavaProcess implements AutoCloseable {
-    private final Process process;
+    private static final Duration LONGEST_RUN = Duration.ofDays(1);
+
+    private final TestProcess process;
     private final BufferedReader says;
 
-    private JavaProcess(Process process) {
+    private JavaProcess(TestProcess process) {
         this.process = process;
-        says = process.inputReader();
+        says = process.reader();
     }
 
     public static JavaProcess start(Class<?> main, List<String> args) throws IOException {
@@ -28,22 +33,19 @@ public final class JavaProcess implements AutoCloseable {
         command.addAll(options);
         command.add(main.getName());
         command.addAll(args);
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        return new JavaProcess(process);
+        return new JavaProcess(TestProcess.command(command).pipeOutput().inheritErrors().start());
     }
 
     /** Returns the program that runs this process. */
     public static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return ChildJvm.java();
     }
 
     /** Waits until the process has said this line. */
     public void awaitLine(String line) throws IOException {
         String said = says.readLine();
         if (!line.equals(said)) {
-            throw new IOException("The process said something else. expected=" + line + " said=" + said);
+            throw new IOException("The process printed an unexpected line. expected=" + line + " said=" + said);
         }
     }
 
@@ -54,8 +56,11 @@ public final class JavaProcess implements AutoCloseable {
 
     /** Says a line to the process. */
     public void tell(String line) throws IOException {
-        process.getOutputStream().write((line + '\n').getBytes(StandardCharsets.UTF_8));
-        process.getOutputStream().flush();
+        try {
+ process.type(line + '\n');
+ } catch (UncheckedIOException e) {
+ throw new IOException("The process no longer reads its input. pid=" + process.pid(), e);
+ }
     }
 
     /** Waits for the next line that the process says. */
@@ -76,7 +81,7 @@ public final class JavaProcess implements AutoCloseable {
     }
 
     public void awaitEnd() throws IOException, InterruptedException {
-        int code = process.waitFor();
+        int code = process.exitCode(LONGEST_RUN);
         if (code != 0) {
             throw new IOException("The process failed. code=" + code);
         }
@@ -84,12 +89,12 @@ public final class JavaProcess implements AutoCloseable {
 
     /** Ends the process without giving it a chance to do anything. */
     public void kill() {
-        process.destroyForcibly();
+        process.kill();
     }
 
     @Override
     public void close() {
-        kill();
+        process.close();
     }
 
     /** In the other process: says a line, and waits until told to go on; ends the process if nobody will. */

@@ -1,5 +1,6 @@
 package io.locker.benchmarks.peers;
 
+import io.locker.testkit.TestProcess;
 import io.locker.benchmarks.cluster.ComparedService;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.peers.ComparedLibrary.Store;
@@ -94,17 +95,7 @@ final class Servers implements AutoCloseable {
 
     /** The files of a new server are still on their way to the disk, and would hold up whoever commits first. */
     private static void awaitDisk() {
-        try {
-            Process sync = new ProcessBuilder("sync").inheritIO().start();
-            if (!sync.waitFor(1, TimeUnit.MINUTES)) {
-                throw new IllegalStateException("The disk is busy for so long that all figures would be worthless.");
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while the disk was awaited.", e);
-        }
+        TestProcess.command("sync").run().requireSuccess();
     }
 
     /** Says what the servers are. */

@@ -2,6 +2,7 @@ package io.locker.houserules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.TestServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,7 +74,7 @@ class BackupCommandsTest {
                 "LOCKER_SERVER_HTTP_PORT", ports.get(1),
                 "LOCKER_SERVER_PEER_PORT", ports.get(2));
 
-        Shell.Result result = new Shell(Repository.here().root(), environment)
+        TestProcess.Result result = new Shell(Repository.here().root(), environment)
                 .run(AT_MOST, List.of("bash", "-euo", "pipefail", "-c", COMMANDS));
 
         assertThat(result.exitCode()).as(result.output()).isZero();

@@ -18,6 +18,7 @@ final class HouseRules {
         rules.put("the machine has no floating point", SourceRules::machineHasNoFloatingPoint);
         rules.put("the client has no synchronized blocks", SourceRules::clientHasNoSynchronizedBlocks);
         rules.put("test names are short sentences", SourceRules::testNamesAreShortSentences);
+        rules.put("tests start processes in one way", SourceRules::testsStartProcessesInOneWay);
         rules.put("libraries list their API", ApiRules::librariesListTheirApi);
         rules.put("links resolve", MarkdownRules::linksResolve);
         rules.put("headings make a tree", MarkdownRules::headingsMakeATree);

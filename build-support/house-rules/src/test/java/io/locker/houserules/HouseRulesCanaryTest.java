@@ -59,6 +59,11 @@ class HouseRulesCanaryTest {
                         type.formatted("    void waits() { synchronized (this) {} }\n"),
                         "A.java:4: has a synchronized block"),
                 arguments(
+                        "tests start processes in one way",
+                        "core/src/test/java/io/locker/A.java",
+                        type.formatted("    Object builder = new ProcessBuilder();\n"),
+                        "A.java:4: creates a ProcessBuilder"),
+                arguments(
                         "test names are short sentences",
                         "core/src/test/java/io/locker/A.java",
                         type.formatted(test.formatted("a".repeat(61))),

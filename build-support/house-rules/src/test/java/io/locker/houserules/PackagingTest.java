@@ -2,6 +2,7 @@ package io.locker.houserules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.Programs;
 import io.locker.testkit.server.TestServers;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class PackagingTest {
         for (String port : List.of("GRPC", "HTTP", "PEER")) {
             environment.put("LOCKER_SERVER_" + port + "_PORT", Integer.toString(TestServers.freePort()));
         }
-        Shell.Result result = new Shell(root, environment)
+        TestProcess.Result result = new Shell(root, environment)
                 .run(Duration.ofMinutes(5), List.of("bash", "-eo", "pipefail", "-c", script));
         assertThat(result.exitCode())
                 .as("%s printed%n%s", script, result.output())

@@ -2,6 +2,7 @@ package io.locker.houserules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.TestServers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class ReadmeCommandsTest {
     @ParameterizedTest
     @MethodSource("shellBlocks")
     void theCommandsWork(Markdown.Fence block) {
-        Shell.Result result = run(REPOSITORY.root(), commands(block.body()));
+        TestProcess.Result result = run(REPOSITORY.root(), commands(block.body()));
         assertThat(result.exitCode())
                 .as("README.md:%d printed%n%s", block.line(), result.output())
                 .isZero();
@@ -76,7 +77,7 @@ class ReadmeCommandsTest {
                 .replace("locker://localhost ", "locker://localhost:" + ports.get(0) + ' ');
         String exports = "export LOCKER_SERVER_GRPC_PORT=" + ports.get(0) + " LOCKER_SERVER_HTTP_PORT=" + ports.get(1)
                 + " LOCKER_SERVER_PEER_PORT=" + ports.get(2) + "\n";
-        Shell.Result result = run(REPOSITORY.root(), exports + commands);
+        TestProcess.Result result = run(REPOSITORY.root(), exports + commands);
         assertThat(result.exitCode())
                 .as("docs/server.md:%d printed%n%s", block.line(), result.output())
                 .isZero();
@@ -103,7 +104,7 @@ class ReadmeCommandsTest {
         assertThat(run(state, commands(block)).exitCode()).isNotZero();
     }
 
-    private Shell.Result run(Path directory, String commands) {
+    private TestProcess.Result run(Path directory, String commands) {
         Map<String, String> environment = Map.of(
                 "JAVA_HOME", System.getProperty("java.home"),
                 "XDG_STATE_HOME", state.resolve("state").toString(),

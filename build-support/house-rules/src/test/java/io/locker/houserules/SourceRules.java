@@ -1,5 +1,6 @@
 package io.locker.houserules;
 
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodTree;
@@ -46,6 +47,19 @@ final class SourceRules {
                         })
                         .stream())
                 .toList();
+    }
+
+    /** A process that is started by hand easily lacks a deadline, or outlives its test. */
+    static List<String> testsStartProcessesInOneWay(Repository repository) {
+        List<Path> files = repository.javaFiles().stream()
+                .filter(file -> repository.name(file).matches("(testkit|benchmarks)/.*|.*/src/test/.*"))
+                .filter(file -> !file.endsWith("io/locker/testkit/TestProcess.java"))
+                .toList();
+        return JavaSource.scan(repository, files, (source, tree, found) -> {
+            if (tree instanceof NewClassTree created && created.getIdentifier().toString().endsWith("ProcessBuilder")) {
+                found.add("creates a ProcessBuilder; use TestProcess");
+            }
+        });
     }
 
     /** A name says what is true, in one sentence without a prefix. */

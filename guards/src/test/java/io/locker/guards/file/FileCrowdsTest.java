@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.testkit.TestProcess;
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
@@ -33,12 +34,12 @@ class FileCrowdsTest {
 
     private static final int ROUNDS = 150;
 
-    private final List<Process> processes = new ArrayList<>();
+    private final List<TestProcess> processes = new ArrayList<>();
 
     @AfterEach
     void end() throws InterruptedException {
-        for (Process process : processes) {
-            process.destroyForcibly().waitFor();
+        for (TestProcess process : processes) {
+            process.close();
         }
     }
 
@@ -51,7 +52,7 @@ class FileCrowdsTest {
         int all = 0;
         int setBack = 0;
         long end = System.nanoTime() + Duration.ofMinutes(2).toNanos();
-        while (setBack == 0 && processes.stream().anyMatch(Process::isAlive)) {
+        while (setBack == 0 && processes.stream().anyMatch(TestProcess::isAlive)) {
             assertThat(System.nanoTime() - end).as("over the time").isNegative();
             LockSupport.parkNanos(100_000);
             if (!Files.exists(directory.resolve(FileHammer.FILE))) {
@@ -68,28 +69,17 @@ class FileCrowdsTest {
         return new Looks(all, setBack);
     }
 
-    private void hammer(String kind, int seed, int rounds) throws IOException {
-        processes.add(new ProcessBuilder(ChildJvm.command(
-                        "-Xmx64m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        FileHammer.class.getName(),
-                        kind,
-                        directory.toString(),
-                        Integer.toString(seed),
-                        Integer.toString(rounds)))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start());
+    private void hammer(String kind, int seed, int rounds) {
+        processes.add(TestProcess.java(List.of("-Xmx64m"), FileHammer.class, kind, directory.toString(), Integer.toString(seed), Integer.toString(rounds)).pipeOutput().inheritErrors().start());
     }
 
     /** Lets processes begin together. */
     private void begin() throws IOException {
-        for (Process process : processes) {
-            assertThat(process.inputReader().readLine()).isEqualTo("ready");
+        for (TestProcess process : processes) {
+            assertThat(process.reader().readLine()).isEqualTo("ready");
         }
-        for (Process process : processes) {
-            process.getOutputStream().write('\n');
-            process.getOutputStream().flush();
+        for (TestProcess process : processes) {
+            process.type("\n");
         }
     }
 
@@ -108,9 +98,9 @@ class FileCrowdsTest {
         }
         assertThat(looks.setBack()).isZero();
         int accepted = 0;
-        for (Process process : processes) {
-            assertThat(process.waitFor()).isZero();
-            accepted += Integer.parseInt(process.inputReader().readLine());
+        for (TestProcess process : processes) {
+            assertThat(process.exitCode()).isZero();
+            accepted += Integer.parseInt(process.reader().readLine());
         }
         assertThat(accepted).isBetween(3, 3 * ROUNDS - 1);
         assertThat(directory.resolve(FileGuard.DIRECTORY).resolve("new")).isEmptyDirectory();

@@ -2,6 +2,7 @@ package io.locker.server.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
@@ -75,25 +76,10 @@ final class OutOfMemoryExitTest {
     @ParameterizedTest
     @EnumSource
     void theProcessEndsAtOnceAndSaysWhy(Refused refused) throws Exception {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx32m",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Program.class.getName(),
-                        refused.name())
-                .redirectErrorStream(true)
-                .start();
-        try {
-            Await.until(Duration.ofMinutes(1), "the process ends", () -> !process.isAlive());
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        TestProcess.Result result = TestProcess.java(List.of("-Xmx32m"), Program.class, refused.name()).run();
 
-            assertThat(process.exitValue()).as(said).isEqualTo(OutOfMemoryExit.NO_MEMORY);
-            assertThat(said).contains("locker server: The node is out of memory and exits");
-        } finally {
-            process.destroyForcibly();
-        }
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(OutOfMemoryExit.NO_MEMORY);
+        assertThat(result.output()).contains("locker server: The node is out of memory and exits");
     }
 
     @Test

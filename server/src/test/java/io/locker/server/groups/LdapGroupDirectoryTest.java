@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.LdapLaunchConfig;
 import io.locker.testkit.server.Programs;
@@ -73,8 +74,7 @@ class LdapGroupDirectoryTest {
         // The GnuTLS in slapd does not read the form in which Java writes a key.
         String key = own.key() + "." + scheme;
         String openssl = Programs.need("openssl", "openssl").toString();
-        Process converting = new ProcessBuilder(openssl, "ec", "-in", own.key().toString(), "-out", key).start();
-        assertThat(converting.onExit().join().exitValue()).isZero();
+        TestProcess.command(openssl, "ec", "-in", own.key().toString(), "-out", key).run().requireSuccess();
         String settings = "security tls=1\nTLSCertificateFile " + own.certificate() + "\nTLSCertificateKeyFile " + key
                 + "\naccess to * by users read by anonymous auth";
         return TestServers.own(new LdapLaunchConfig(settings, ENTRIES, scheme));

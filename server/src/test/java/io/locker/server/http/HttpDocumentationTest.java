@@ -2,6 +2,7 @@ package io.locker.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.Programs;
 import java.nio.file.Files;
@@ -75,14 +76,7 @@ class HttpDocumentationTest {
 
     private static String run(Path root, String script) throws Exception {
         Path file = Files.writeString(root.resolve("examples.sh"), script);
-        Path output = root.resolve("output");
-        Process bash = new ProcessBuilder("/bin/bash", file.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        Await.until(Duration.ofSeconds(30), "the examples end", () -> !bash.isAlive());
-        assertThat(bash.exitValue()).as(Files.readString(output)).isZero();
-        return Files.readString(output);
+        return TestProcess.command("/bin/bash", file.toString()).run().requireSuccess();
     }
 
     /** Leaves out what is another one each time, and how lines are broken. */

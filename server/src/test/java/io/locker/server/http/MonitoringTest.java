@@ -2,6 +2,7 @@ package io.locker.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
@@ -61,12 +62,11 @@ final class MonitoringTest {
     private static void promtool(String input, String... arguments) throws Exception {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(0, Programs.need("promtool", "promtool").toString());
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(input.getBytes(StandardCharsets.UTF_8));
-        }
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
+        try (TestProcess process = TestProcess.command(command).start()) {
+ process.type(input);
+ process.closeInput();
+ assertThat(process.exitCode()).as(process.out()).isZero();
+ }
     }
 
     @Test

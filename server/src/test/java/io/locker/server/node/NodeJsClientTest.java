@@ -2,6 +2,7 @@ package io.locker.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
@@ -156,17 +157,9 @@ class NodeJsClientTest {
     @Test
     void theExampleInTheDocumentsRuns() throws Exception {
         Files.copy(EXAMPLES.resolve("job.mjs"), scripts.resolve("job.mjs"));
-        Process job = new ProcessBuilder(node, "job.mjs", "127.0.0.1:" + cluster.port(0))
-                .directory(scripts.toFile())
-                .redirectErrorStream(true)
-                .start();
-        try {
-            assertThat(new String(job.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-                    .matches("first with token (\\d+)\nsecond with token \\1\nthird with token \\1\n");
-            assertThat(job.waitFor()).isZero();
-        } finally {
-            job.destroyForcibly();
-        }
+        String output = TestProcess.command(node, "job.mjs", "127.0.0.1:" + cluster.port(0)).directory(scripts).run().requireSuccess();
+
+ assertThat(output).matches("first with token (\\d+)\nsecond with token \\1\nthird with token \\1\n");
         awaitLeftovers();
     }
 

@@ -3,6 +3,7 @@ package io.locker.server.process;
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
@@ -63,12 +64,8 @@ final class FullDiskTest {
         }
     }
 
-    private static boolean run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .start();
-        return process.waitFor(20, TimeUnit.SECONDS) && process.exitValue() == 0;
+    private static boolean run(String... command) {
+ return TestProcess.command(command).run().exitCode() == 0;
     }
 
     /** Leaves this much of the disk. */

@@ -2,6 +2,7 @@ package io.locker.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.server.NodeAddress;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
@@ -32,9 +33,7 @@ final class PartitionTest {
 
     private final List<TestServer> servers = new ArrayList<>();
     private VirtualNetwork network;
-    private Process clients;
-    private Writer commands;
-    private BufferedReader answers;
+    private TestProcess clients;
 
     @BeforeEach
     void begin() throws IOException {
@@ -54,11 +53,7 @@ final class PartitionTest {
                 ContendingClientsProgram.class.getName(),
                 uri));
         Await.until(Duration.ofMinutes(2), "the nodes listen", () -> reach(uri));
-        clients = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        commands = clients.outputWriter(StandardCharsets.UTF_8);
-        answers = clients.inputReader(StandardCharsets.UTF_8);
+        clients = TestProcess.command(command).pipeOutput().inheritErrors().start();
     }
 
     /** Clients refuse to begin while nobody listens. */
@@ -67,25 +62,14 @@ final class PartitionTest {
             String[] parts = node.split(":", -1);
             List<String> probe = new ArrayList<>(network.onSwitch());
             probe.addAll(List.of("bash", "-c", "exec 3<>/dev/tcp/" + parts[0] + "/" + parts[1]));
-            try {
-                return new ProcessBuilder(probe)
-                                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                                .start()
-                                .waitFor()
-                        == 0;
-            } catch (IOException e) {
-                throw new AssertionError(e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
-            }
+            return TestProcess.command(probe).run().exitCode() == 0;
         });
     }
 
     @AfterEach
     void end() {
         if (clients != null) {
-            clients.destroyForcibly();
+            clients.close();
         }
         servers.forEach(TestServer::close);
         if (network != null) {
@@ -95,9 +79,8 @@ final class PartitionTest {
 
     private String ask(String question) {
         try {
-            commands.write(question + "\n");
-            commands.flush();
-            String answer = answers.readLine();
+            clients.type(question + "\n");
+            String answer = clients.reader().readLine();
             if (answer == null) {
                 throw new AssertionError("The clients have ended; the log of the test says why. question=" + question);
             }

@@ -3,6 +3,7 @@ package io.locker.server.process;
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.FencingToken;
@@ -56,9 +57,7 @@ final class RestoreTest {
     }
 
     /** What the program said and how it ended. */
-    private record Ended(int code, String said) {}
-
-    private static Ended restore(Path file, NodeAddress self, List<NodeAddress> nodes, Path data)
+    private static TestProcess.Result restore(Path file, NodeAddress self, List<NodeAddress> nodes, Path data)
             throws IOException, InterruptedException {
         List<String> command = ChildJvm.command();
         if (Runtime.version().feature() >= FIRST_THAT_WARNS) {
@@ -70,10 +69,7 @@ final class RestoreTest {
         command.addAll(List.of("--grpc-port", Integer.toString(self.grpcPort())));
         command.addAll(List.of("--http-port", Integer.toString(self.httpPort())));
         command.add("--nodes=" + nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(",")));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        return new Ended(process.exitValue(), said);
+        return TestProcess.command(command).run();
     }
 
     private Path data(int node) {
@@ -157,9 +153,9 @@ final class RestoreTest {
             NodeAddress self = first.address(0);
             List<NodeAddress> all = List.of(self, ProcessCluster.neighbour(self, 1), ProcessCluster.neighbour(self, 2));
             theRefusals(self);
-            Ended ended = restore(file(), self, List.of(self), data(0));
-            assertThat(ended.said()).isEqualTo("restored " + self + " data=" + data(0) + " cluster=second\n");
-            assertThat(ended.code()).isZero();
+            TestProcess.Result ended = restore(file(), self, List.of(self), data(0));
+            assertThat(ended.output()).isEqualTo("restored " + self + " data=" + data(0) + " cluster=second\n");
+            assertThat(ended.exitCode()).isZero();
 
             try (ProcessCluster again =
                     ProcessCluster.start(List.of(new NodeLaunchConfig(self, all).with("--data=" + data(0))))) {
@@ -202,9 +198,9 @@ final class RestoreTest {
     }
 
     private static void refused(String sentence, Path file, NodeAddress self, Path data) throws Exception {
-        Ended ended = restore(file, self, List.of(self), data);
-        assertThat(ended.said()).startsWith("locker server: " + sentence);
-        assertThat(ended.said().lines()).hasSize(1);
-        assertThat(ended.code()).isEqualTo(69);
+        TestProcess.Result ended = restore(file, self, List.of(self), data);
+        assertThat(ended.output()).startsWith("locker server: " + sentence);
+        assertThat(ended.output().lines()).hasSize(1);
+        assertThat(ended.exitCode()).isEqualTo(69);
     }
 }

@@ -1,5 +1,6 @@
 package io.locker.server.process;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.Signals;
 import io.locker.testkit.server.Programs;
@@ -15,8 +16,7 @@ import java.util.List;
 
 /** A program in another language, on a script of these tests. */
 public final class ScriptProcess implements AutoCloseable {
-    private final Process process;
-    private final Path output;
+    private final TestProcess process;
 
     /** Starts a script that lies beside a class, from a copy in a directory, where it may find what it needs. */
     public ScriptProcess(Path directory, String interpreter, Class<?> beside, String script, List<String> arguments) {
@@ -31,14 +31,9 @@ public final class ScriptProcess implements AutoCloseable {
                     Files.copy(in, file);
                 }
             }
-            output = Files.createTempFile(directory, script, ".out");
             List<String> command = new ArrayList<>(List.of(interpreter, file.toString()));
             command.addAll(arguments);
-            process = new ProcessBuilder(command)
-                    .directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile())
-                    .start();
+            process = TestProcess.command(command).directory(directory).start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -50,54 +45,33 @@ public final class ScriptProcess implements AutoCloseable {
                 .toString();
     }
 
-    private long pid() {
-        return process.pid();
-    }
-
     /** Returns all that it printed. */
     public String output() {
-        try {
-            return Files.readString(output);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return process.out();
     }
 
     /** Waits until it has printed something. */
     public void awaitText(String text) {
-        Await.until("the program prints " + text, () -> {
-            if (!process.isAlive() && !output().contains(text)) {
-                throw new AssertionError("The program ended. output=" + output());
-            }
-            return output().contains(text);
-        });
+        process.awaitOut(text);
     }
 
     /** Waits until it has ended, as it should. */
     public void awaitSuccess(Duration atMost) {
-        Await.until(atMost, "the program ends", () -> !process.isAlive());
-        if (process.exitValue() != 0) {
-            throw new AssertionError("The program failed. exit=" + process.exitValue() + " output=" + output());
-        }
+        new TestProcess.Result(process.exitCode(atMost), process.out()).requireSuccess();
     }
 
     /** Says a line to it. */
     public void say(String line) {
-        try {
-            process.getOutputStream().write((line + '\n').getBytes(StandardCharsets.UTF_8));
-            process.getOutputStream().flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        process.type(line + '\n');
     }
 
     /** Sends it a signal. */
     public void signal(String name) {
-        Signals.send(name, pid());
+        process.signal(name);
     }
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        process.close();
     }
 }

@@ -2,6 +2,7 @@ package io.locker.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Assumptions;
  * lost. Clients are on the switch. Needs root.
  */
 final class VirtualNetwork implements AutoCloseable {
-    private static final int SECONDS = 20;
 
     private final String id = "lk" + UUID.randomUUID().toString().substring(0, 6);
     private final int machines;
@@ -106,20 +106,8 @@ final class VirtualNetwork implements AutoCloseable {
     }
 
     private static void run(List<String> command) {
-        try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.waitFor(SECONDS, TimeUnit.SECONDS))
-                    .as(command.toString())
-                    .isTrue();
-            assertThat(process.exitValue()).as(command + " " + said).isZero();
-        } catch (IOException e) {
-            throw new AssertionError("The command cannot be run. command=" + command, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("The test was interrupted.", e);
-        }
+        TestProcess.Result result = TestProcess.command(command).run();
+ assertThat(result.exitCode()).as(command + " " + result.output()).isZero();
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.locker.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
+import java.util.List;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
 import java.lang.ProcessBuilder.Redirect;
@@ -27,21 +29,8 @@ final class RocksLibraryTest {
 
     @Test
     void aCrashLeavesNoTemporaryFile(@TempDir Path temporary) throws Exception {
-        Process process = new ProcessBuilder(ChildJvm.command(
-                        "-Djava.io.tmpdir=" + temporary,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Crash.class.getName()))
-                .redirectOutput(Redirect.DISCARD)
-                .redirectError(Redirect.DISCARD)
-                .start();
-        try {
-            Await.until(Duration.ofMinutes(1), "the process ends", () -> !process.isAlive());
-        } finally {
-            process.destroyForcibly();
-        }
+        TestProcess.java(List.of("-Djava.io.tmpdir=" + temporary), Crash.class).run().requireSuccess();
 
-        assertThat(process.exitValue()).isZero();
         assertThat(temporary).isEmptyDirectory();
     }
 }

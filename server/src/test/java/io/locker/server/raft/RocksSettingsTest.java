@@ -2,6 +2,8 @@ package io.locker.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
+import java.util.List;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import io.locker.testkit.Await;
@@ -48,21 +50,8 @@ final class RocksSettingsTest {
 
     @Test
     void aSecondThreadWaitsUntilTheSettingsAreApplied(@TempDir Path temporary) throws Exception {
-        Path output = temporary.resolve("output");
-        Process process = new ProcessBuilder(ChildJvm.command(
-                        "-Djava.io.tmpdir=" + temporary,
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        TwoThreads.class.getName()))
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            Await.until(Duration.ofMinutes(1), "the process ends", () -> !process.isAlive());
-        } finally {
-            process.destroyForcibly();
-        }
+        TestProcess.Result result = TestProcess.java(List.of("-Djava.io.tmpdir=" + temporary), TwoThreads.class).run();
 
-        assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+ assertThat(result.exitCode()).as(result.output()).isZero();
     }
 }

@@ -1,5 +1,6 @@
 package io.locker.testkit.process;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.Signals;
@@ -13,15 +14,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A {@link LockTaker} that runs as a process of its own, to be spoken to, frozen and killed. */
+/** A {@link LockTaker} in a separate process, which a test can send commands to, freeze and kill. */
 public final class LockTakerProcess implements AutoCloseable {
     private final String holder;
-    private final Process process;
-    private final Writer commands;
+    private final TestProcess process;
     private final List<Line> lines = new CopyOnWriteArrayList<>();
 
     /**
-     * One line that the process said.
+     * A line that the process printed.
      *
      * @param atNanos when it arrived, on this machine's monotonic clock
      * @param text what it said
@@ -38,10 +38,9 @@ public final class LockTakerProcess implements AutoCloseable {
         }
     }
 
-    private LockTakerProcess(String holder, Process process) {
+    private LockTakerProcess(String holder, TestProcess process) {
         this.holder = holder;
         this.process = process;
-        this.commands = process.outputWriter(StandardCharsets.UTF_8);
         Thread reader = new Thread(this::read, "reads-" + holder);
         reader.setDaemon(true);
         reader.start();
@@ -72,25 +71,12 @@ public final class LockTakerProcess implements AutoCloseable {
     }
 
     private static LockTakerProcess start(String address, String holder, Duration lease, boolean keepsLocks) {
-        ProcessBuilder builder = new ProcessBuilder(ChildJvm.command(
-                "-Xmx96m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                LockTaker.class.getName(),
-                address,
-                Long.toString(lease.toMillis()),
-                holder,
-                Boolean.toString(keepsLocks)));
-        builder.redirectErrorStream(true);
-        try {
-            return new LockTakerProcess(holder, builder.start());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String[] arguments = {address, Long.toString(lease.toMillis()), holder, Boolean.toString(keepsLocks)};
+ return new LockTakerProcess(holder, TestProcess.java(List.of("-Xmx96m"), LockTaker.class, arguments).pipeOutput().start());
     }
 
     private void read() {
-        try (BufferedReader out = process.inputReader(StandardCharsets.UTF_8)) {
+        try (BufferedReader out = process.reader()) {
             for (String line = out.readLine(); line != null; line = out.readLine()) {
                 lines.add(new Line(System.nanoTime(), line));
             }
@@ -100,21 +86,20 @@ public final class LockTakerProcess implements AutoCloseable {
     }
 
     /**
-     * Gives a command; see {@link LockTaker}.
+     * Sends a command; see {@link LockTaker}.
      *
      * @param command one line
      */
     public void tell(String command) {
         try {
-            commands.write(command + "\n");
-            commands.flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException("The process no longer listens. " + said(), e);
+            process.type(command + "\n");
+ } catch (UncheckedIOException e) {
+ throw new UncheckedIOException("The process no longer reads its input. " + said(), new IOException(e));
         }
     }
 
     /**
-     * Waits for a line that begins in a certain way, among all that were said from the start on.
+     * Waits for a line with the given prefix, among all lines since the process started.
      *
      * @param beginning how it begins
      * @return the first such line
@@ -124,7 +109,7 @@ public final class LockTakerProcess implements AutoCloseable {
     }
 
     /**
-     * Waits for a line that begins in a certain way, among all that were said from the start on.
+     * Waits for a line with the given prefix, among all lines since the process started.
      *
      * @param beginning how it begins
      * @param atMost after which time the test fails, saying what was said instead
@@ -136,13 +121,13 @@ public final class LockTakerProcess implements AutoCloseable {
                     atMost, holder + " says " + beginning, () -> find(beginning).isPresent());
         } catch (AssertionError late) {
             throw new AssertionError(
-                    "The process did not say what was awaited. awaited=" + beginning + " " + said(), late);
+                    "The process did not print the expected line. awaited=" + beginning + " " + said(), late);
         }
         return find(beginning).orElseThrow();
     }
 
     /**
-     * Gives a command and waits for a line that is its answer.
+     * Sends a command and waits for its response.
      *
      * @param command one line
      * @param beginning how the answer begins
@@ -155,7 +140,7 @@ public final class LockTakerProcess implements AutoCloseable {
             Await.until(
                     holder + " says " + beginning, () -> find(beginning, before).isPresent());
         } catch (AssertionError late) {
-            throw new AssertionError("The process gave another answer. command=" + command + " " + said(), late);
+            throw new AssertionError("The process did not print the expected response. command=" + command + " " + said(), late);
         }
         return find(beginning, before).orElseThrow();
     }
@@ -176,35 +161,30 @@ public final class LockTakerProcess implements AutoCloseable {
                 + lines.stream().map(Line::text).toList();
     }
 
-    /** Kills the process without a chance to tidy up, and waits for its end. */
+    /** Kills the process forcibly, and waits for its end. */
     public void kill() {
-        process.destroyForcibly();
-        awaitEnd();
+        process.kill();
     }
 
     /** Freezes the process: none of its threads runs. */
     public void freeze() {
-        Signals.send("STOP", process.pid());
+        process.signal("STOP");
     }
 
-    /** Lets a frozen process go on. */
+    /** Resumes a frozen process. */
     public void thaw() {
-        Signals.send("CONT", process.pid());
+        process.signal("CONT");
     }
 
-    private void awaitEnd() {
-        Await.until(holder + " ends", () -> !process.isAlive());
-    }
-
-    /** Ends the process in order: it releases what it holds. */
+    /** Shuts the process down, so that it releases its holds. */
     public void quit() {
         tell("quit");
-        awaitEnd();
+        process.awaitEnd();
     }
 
     /** Kills the process if it still runs. */
     @Override
     public void close() {
-        kill();
+        process.close();
     }
 }

@@ -1,5 +1,6 @@
 package io.locker.testkit.server;
 
+import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -85,12 +86,7 @@ public record NisLaunchConfig(Map<String, List<String>> sources, String options,
     }
 
     private static String output(List<String> command) {
-        try (InputStream out =
-                new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream()) {
-            return new String(out.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return TestProcess.command(command).run().output();
     }
 
     @Override

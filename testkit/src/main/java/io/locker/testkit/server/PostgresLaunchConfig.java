@@ -1,5 +1,6 @@
 package io.locker.testkit.server;
 
+import io.locker.testkit.TestProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -100,15 +101,8 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
             Path directory = temporaryDirectory();
             Files.write(directory.resolve("packed.txz"), packed.readAllBytes());
             String unpack = "chmod 755 . && tar -xJf packed.txz && rm packed.txz";
-            Process unpacking = new ProcessBuilder("sh", "-c", unpack)
-                    .directory(directory.toFile())
-                    .inheritIO()
-                    .start();
-            boolean unpacked = unpacking.waitFor(2, TimeUnit.MINUTES) && unpacking.exitValue() == 0;
+            boolean unpacked = TestProcess.command("sh", "-c", unpack).directory(directory).inheritErrors().run().exitCode() == 0;
             return unpacked ? Optional.of(directory.resolve("bin/postgres")) : Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
         }
     }
 

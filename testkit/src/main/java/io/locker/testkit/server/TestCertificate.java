@@ -1,5 +1,7 @@
 package io.locker.testkit.server;
 
+import io.locker.testkit.TestProcess;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -58,13 +60,12 @@ public record TestCertificate(Path certificate, Path key) {
                 Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
         List<String> words = List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=test", "-alias", ALIAS);
         List<String> more = List.of("-keystore", store.toString(), "-storepass", PASSWORD, "-ext", names);
-        ProcessBuilder builder = new ProcessBuilder(keytool, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC");
-        builder.command().addAll(words);
-        builder.command().addAll(more);
-        Process making = builder.redirectErrorStream(true).start();
-        String said = new String(making.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (making.onExit().join().exitValue() != 0) {
-            throw new IOException("keytool failed. said=" + said);
+        List<String> command = new ArrayList<>(List.of(keytool, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
+ command.addAll(words);
+ command.addAll(more);
+ TestProcess.Result result = TestProcess.command(command).run();
+ if (result.exitCode() != 0) {
+ throw new IOException("keytool failed. said=" + result.output());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.locker.testkit.server;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.Signals;
 import io.locker.testkit.server.ServerLaunchConfig.ServerInstance;
@@ -21,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestServer implements AutoCloseable {
     private static final long LOG_TAIL = 4_000;
-    private static final int END_SECONDS = 20;
 
     /** Ends the server when the input ends, which it does when this process is no more, however it came to its end. */
     private static final String GUARD = "cat >/dev/null; kill -9 \"$1\" 2>/dev/null";
@@ -30,8 +30,8 @@ public final class TestServer implements AutoCloseable {
     private final ServerLaunchConfig kind;
     private final @Nullable ServerInstance instance;
     private final ReentrantLock lock = new ReentrantLock();
-    private @Nullable Process process;
-    private @Nullable Process guard;
+    private @Nullable TestProcess process;
+    private @Nullable TestProcess guard;
 
     private TestServer(String url, ServerLaunchConfig kind, @Nullable ServerInstance instance) {
         this.url = url;
@@ -126,22 +126,14 @@ public final class TestServer implements AutoCloseable {
             if (isAlive()) {
                 return;
             }
-            Path log = here.directory().resolve("server.log");
-            Process launched = new ProcessBuilder(kind.command(here))
-                    .directory(here.directory().toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
-            process = launched;
-            guard = new ProcessBuilder("sh", "-c", GUARD, "guard", Long.toString(launched.pid())).start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            process = logged(here, kind.command(here)).start();
+ guard = TestProcess.command("sh", "-c", GUARD, "guard", Long.toString(process.pid())).pipeOutput().start();
         } finally {
             lock.unlock();
         }
     }
 
-    /** Kills the server without a warning, and waits for its end. */
+    /** Kills the server forcibly, and waits for its end. */
     public void kill() {
         place();
         lock.lock();
@@ -150,11 +142,11 @@ public final class TestServer implements AutoCloseable {
                 return;
             }
             // The guard first: the number of a process that has ended may be given to another one.
-            end(guard);
-            List<ProcessHandle> parts = process.descendants().toList();
-            process.destroyForcibly();
-            parts.forEach(ProcessHandle::destroyForcibly);
-            end(process);
+            if (guard != null) {
+ guard.close();
+ }
+ List<ProcessHandle> parts = process.descendants();
+ process.close();
             Await.until(
                     "the parts of " + kind.name() + " end", () -> parts.stream().noneMatch(ProcessHandle::isAlive));
             process = null;
@@ -163,33 +155,19 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    /** Asks the server to end, as an operator does, and waits until it has. */
+    /** Sends the server {@code SIGTERM}, and waits for its end. */
     public void terminate() {
         signal("TERM");
         Await.until(kind.startsWithin(), kind.name() + " ends", () -> !isAlive());
         kill();
     }
 
-    private static void end(@Nullable Process ending) {
-        if (ending == null) {
-            return;
-        }
-        ending.destroyForcibly();
-        try {
-            if (!ending.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
-                throw new AssertionError("A process does not end although it was killed. pid=" + ending.pid());
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Freezes the server: it takes connections, and answers nothing. */
+    /** Freezes the server: it accepts connections, but does not respond. */
     public void freeze() {
         signal("STOP");
     }
 
-    /** Lets a frozen server go on. */
+    /** Resumes a frozen server. */
     public void thaw() {
         signal("CONT");
     }
@@ -203,7 +181,7 @@ public final class TestServer implements AutoCloseable {
             }
             String kill = "kill -" + name + " ";
             StringBuilder script = new StringBuilder(kill + process.pid() + " || exit; ");
-            List<ProcessHandle> parts = process.descendants().toList();
+            List<ProcessHandle> parts = process.descendants();
             parts.forEach(part -> script.append(kill).append(part.pid()).append("; "));
             run(here, List.of("sh", "-c", script + "true")); // a part may have ended meanwhile
             if (name.equals("STOP")) {
@@ -216,7 +194,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     /**
-     * Says whether the process of the server is there, frozen or not.
+     * Tests whether the server's process is alive, even if it is frozen.
      *
      * @return whether it runs; true for one that somebody else runs
      */
@@ -240,33 +218,22 @@ public final class TestServer implements AutoCloseable {
             if (process == null) {
                 return List.of();
             }
-            return Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                    .map(ProcessHandle::pid)
-                    .toList();
+            return Stream.concat(Stream.of(process.pid()), process.descendants().stream().map(ProcessHandle::pid)).toList();
         } finally {
             lock.unlock();
         }
     }
 
-    private static void run(ServerInstance instance, List<String> command) {
-        Path log = instance.directory().resolve("server.log");
-        try {
-            Process step = new ProcessBuilder(command)
-                    .directory(instance.directory().toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                    .start();
-            if (!step.waitFor(2, TimeUnit.MINUTES) || step.exitValue() != 0) {
-                step.destroyForcibly();
-                throw new IllegalStateException(
-                        "A command did not succeed. command=" + command + " log=" + Files.readString(log));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while a command ran. command=" + command, e);
-        }
+    private static TestProcess.Builder logged(ServerInstance instance, List<String> command) {
+ return TestProcess.command(command).directory(instance.directory()).appendOutputTo(instance.directory().resolve("server.log"));
+ }
+
+ private static void run(ServerInstance instance, List<String> command) {
+ try (TestProcess step = logged(instance, command).start()) {
+ if (step.exitCode() != 0) {
+ throw new IllegalStateException("A command did not succeed. command=" + command + " log=" + step.out());
+ }
+ }
     }
 
     private String log() {

@@ -1,5 +1,7 @@
 package io.locker.testkit.server;
 
+import io.locker.testkit.TestProcess;
+import io.locker.testkit.Await;
 import io.locker.testkit.server.ServerLaunchConfig.ServerInstance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -150,16 +152,10 @@ public final class TestServers {
 
     private static String askVersion(List<String> command) {
         try {
-            Process asked =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            Matcher version =
-                    VERSION.matcher(new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-            return asked.waitFor(10, TimeUnit.SECONDS) && version.find() ? version.group() : "?";
-        } catch (IOException e) {
-            return "?";
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return "?";
+            Matcher version = VERSION.matcher(TestProcess.command(command).run(Await.SOON).output());
+ return version.find() ? version.group() : "?";
+ } catch (UncheckedIOException | Await.OutOfTime e) {
+ return "?";
         }
     }
 

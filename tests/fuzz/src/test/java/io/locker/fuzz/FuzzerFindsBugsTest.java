@@ -2,6 +2,9 @@ package io.locker.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
+import io.locker.testkit.ChildJvm;
+import java.time.Duration;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,39 +25,18 @@ class FuzzerFindsBugsTest {
     @TempDir
     Path root;
 
-    private void finds(String target, String fault) throws IOException, InterruptedException {
-        Path output = root.resolve("output");
-        Process jazzer = new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx512m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
+    private void finds(String target, String fault) {
+        TestProcess.Result result = TestProcess.command(ChildJvm.java(), "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
                         "com.code_intelligence.jazzer.Jazzer",
                         "--target_class=" + target,
                         "--instrumentation_includes=io.locker.**",
                         "--reproducer_path=" + root,
                         "-artifact_prefix=" + root + "/",
                         "-seed=1",
-                        "-max_total_time=" + SECONDS))
-                .directory(root.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(jazzer.waitFor(3 * SECONDS, TimeUnit.SECONDS)).isTrue();
-            String told = Files.readString(output, StandardCharsets.ISO_8859_1);
-            assertThat(told.lines()
-                            .filter(line -> line.startsWith("== Java Exception"))
-                            .toList())
-                    .singleElement()
-                    .asString()
-                    .contains(fault);
-            assertThat(jazzer.exitValue()).isEqualTo(FOUND);
-        } finally {
-            jazzer.destroyForcibly();
-        }
+                        "-max_total_time=" + SECONDS).directory(root).run(Duration.ofSeconds(3 * SECONDS));
+
+ assertThat(result.output().lines().filter(line -> line.startsWith("== Java Exception"))).singleElement().asString().contains(fault);
+ assertThat(result.exitCode()).isEqualTo(FOUND);
     }
 
     @Test

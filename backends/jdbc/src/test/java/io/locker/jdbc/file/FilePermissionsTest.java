@@ -2,6 +2,7 @@ package io.locker.jdbc.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.api.LockName;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
@@ -201,7 +202,7 @@ final class FilePermissionsTest {
         private void shareWithGroup(Path directory) throws Exception {
             for (List<String> command : List.of(
                     List.of("chgrp", GROUP, directory.toString()), List.of("chmod", "2770", directory.toString()))) {
-                assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
+                TestProcess.command(command).run().requireSuccess();
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.locker.jdbc.file;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.Signals;
@@ -20,11 +21,11 @@ import java.util.concurrent.TimeUnit;
 final class FileStoreProcess implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 60;
 
-    private final Process process;
+    private final TestProcess process;
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
     private final BlockingQueue<String> wakeUps = new LinkedBlockingQueue<>();
 
-    private FileStoreProcess(Process process) {
+    private FileStoreProcess(TestProcess process) {
         this.process = process;
         Thread reader = new Thread(this::read, "reader of process " + process.pid());
         reader.setDaemon(true);
@@ -69,17 +70,12 @@ final class FileStoreProcess implements AutoCloseable {
                 FileStoreProgram.class.getName(),
                 directory.toString(),
                 String.valueOf(requestTimeout.toSeconds())));
-        try {
-            return new FileStoreProcess(
-                    new ProcessBuilder(command).redirectErrorStream(true).start());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return new FileStoreProcess(TestProcess.command(command).pipeOutput().start());
     }
 
     private void read() {
         try (BufferedReader lines =
-                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
+                process.reader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith("woken ")) {
                     wakeUps.add(line);
@@ -94,12 +90,7 @@ final class FileStoreProcess implements AutoCloseable {
 
     /** Sends a command; the answer is waited for apart. */
     void send(String command) {
-        try {
-            process.getOutputStream().write((command + "\n").getBytes(StandardCharsets.UTF_8));
-            process.getOutputStream().flush();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        process.type(command + "\n");
     }
 
     /** Waits for the next answer. */
@@ -133,32 +124,27 @@ final class FileStoreProcess implements AutoCloseable {
 
     /** Lets the process end by itself. */
     void end() {
-        try {
-            process.getOutputStream().close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        Await.until("the end of the process", () -> !process.isAlive());
+        process.closeInput();
+ process.awaitEnd();
     }
 
     /** Ends the process the way that a crash does. */
     void kill() {
-        process.destroyForcibly();
-        Await.until("the end of the process", () -> !process.isAlive());
+        process.kill();
     }
 
     /** Stops the process without its noticing. */
     void freeze() {
-        Signals.send("STOP", process.pid());
+        process.signal("STOP");
     }
 
     /** Lets the process go on. */
     void thaw() {
-        Signals.send("CONT", process.pid());
+        process.signal("CONT");
     }
 
     @Override
     public void close() {
-        kill();
+        process.close();
     }
 }

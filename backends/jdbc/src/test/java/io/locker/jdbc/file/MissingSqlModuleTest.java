@@ -2,6 +2,8 @@ package io.locker.jdbc.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
+import java.util.List;
 import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
 import io.locker.testkit.server.TestServers;
@@ -29,18 +31,8 @@ final class MissingSqlModuleTest {
 
     @Test
     void bothBackendsNameTheModule(@TempDir Path directory) throws Exception {
-        Process java = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--limit-modules=java.base",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Program.class.getName(),
-                        "file:" + directory,
-                        "postgresql://127.0.0.1:" + TestServers.freePort() + "/locks")
-                .redirectErrorStream(true)
-                .start();
-
-        String said = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String said = TestProcess.java(List.of("--limit-modules=java.base"), Program.class, "file:" + directory,
+ "postgresql://127.0.0.1:" + TestServers.freePort() + "/locks").run().output();
 
         assertThat(said).contains("module=java.sql scheme=file", "module=java.sql scheme=postgresql");
     }

@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
@@ -381,12 +382,7 @@ final class PostgresFailoverTest {
             List<String> command = new java.util.ArrayList<>(List.of(find(program)));
             command.addAll(List.of("-h", "127.0.0.1", "-p", "" + server.port(), "-U", "postgres", "-d", "postgres"));
             command.addAll(List.of(more));
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(server.directory().resolve(program + ".log").toFile())
-                    .start();
-            assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-            assertThat(process.exitValue()).isZero();
+            TestProcess.command(command).run().requireSuccess();
         }
 
         private String find(String program) throws IOException {

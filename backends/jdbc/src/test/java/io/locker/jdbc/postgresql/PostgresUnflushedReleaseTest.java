@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.Signals;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.DistributedLock;
@@ -101,10 +102,7 @@ final class PostgresUnflushedReleaseTest {
                 Hold hold = first.lock(NAME.value()).acquire();
                 String session =
                         own.look("select id from SCHEMA.locker_session").get(0);
-                assertThat(new ProcessBuilder("sh", "-c", "kill -STOP " + walWriter)
-                                .start()
-                                .waitFor())
-                        .isZero();
+                Signals.send("STOP", Long.parseLong(walWriter));
                 hold.release();
                 server.kill();
                 server.restart();

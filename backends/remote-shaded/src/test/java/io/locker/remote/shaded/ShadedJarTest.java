@@ -2,6 +2,8 @@ package io.locker.remote.shaded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
+import io.locker.testkit.ChildJvm;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
@@ -62,18 +64,7 @@ final class ShadedJarTest {
                 new NodeAddress("127.0.0.1", TestServers.freePort(), TestServers.freePort(), TestServers.freePort());
         try (LockerServer server = LockerServer.start(ServerConfig.alone(root, self))) {
             Await.until("the node serves", () -> server.status().serves());
-            Process program = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-XX:+UseSerialGC",
-                            "-cp",
-                            classPath(rest),
-                            AcquireOnceProgram.class.getName(),
-                            "locker://" + self.grpc())
-                    .redirectErrorStream(true)
-                    .start();
-            return new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return TestProcess.command(ChildJvm.java(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath(rest), AcquireOnceProgram.class.getName(), "locker://" + self.grpc()).run().output();
         }
     }
 

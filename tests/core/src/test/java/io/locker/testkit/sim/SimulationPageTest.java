@@ -2,6 +2,9 @@ package io.locker.testkit.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
+import java.time.Duration;
+import io.locker.testkit.ChildJvm;
 import io.locker.testkit.sim.Simulation.Kind;
 import io.locker.testkit.sim.world.PlantedBug;
 import java.io.File;
@@ -90,16 +93,9 @@ final class SimulationPageTest {
     /** Runs a command of the page with the Java that runs this test. */
     private static String outputOf(String command) throws Exception {
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
-        words.set(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.set(0, ChildJvm.java());
         words.replaceAll(word -> word.replace(':', File.pathSeparatorChar));
         words.add(1, "-XX:TieredStopAtLevel=1");
-        Process process = new ProcessBuilder(words)
-                .directory(ROOT.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
-        assertThat(process.exitValue()).as(output).isZero();
-        return output;
+        return TestProcess.command(words).directory(ROOT).run(Duration.ofMinutes(10)).requireSuccess();
     }
 }
