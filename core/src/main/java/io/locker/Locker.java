@@ -118,7 +118,7 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Makes a client of a backend that the program has opened itself.
+     * Creates a client for a backend that the program has opened itself.
      *
      * @param backend the backend; closed together with the client
      * @param options the options of the client
@@ -190,7 +190,7 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Returns several locks that are taken together, all or none. No I/O.
+     * Returns a multi-lock, which acquires either all of the named locks or none of them. No I/O.
      *
      * @param names at least one name; a name given twice counts once
      * @return the group of locks
@@ -354,7 +354,7 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Reports all claims that begin from now on to an observer, beside those that were added before. No I/O.
+     * Adds an observer, which is notified of all claims that begin after this call. No I/O.
      *
      * @param observer the observer, which stays registered for the life of this client
      */

@@ -62,7 +62,7 @@ public record LockerOptions(
     }
 
     /**
-     * Creates options without kept locks.
+     * Creates options with kept locks disabled.
      *
      * @param lease how long holds outlive this process
      * @param requestTimeout how long one request may take
@@ -209,8 +209,9 @@ public record LockerOptions(
     }
 
     /**
-     * Sets how many acquires of this client may wait or hold at a time on a store. A further one fails at once with a
-     * {@link io.locker.api.LimitReachedException}. Logs and the lock server apply their own limits instead.
+     * Sets the maximum number of claims that this client may have on a store at a time, whether waiting or granted. A
+     * further one fails at once with a {@link io.locker.api.LimitReachedException}. Logs and the lock server apply
+     * their own limits instead.
      *
      * @param maxClaims at least 1; the default is 150,000
      * @return a modified copy

@@ -12,7 +12,7 @@ import java.time.Duration;
  */
 public interface ClaimObserver {
 
-    /** Why a claim ended without the lock. */
+    /** The reason why a claim ended without being granted. */
     enum Outcome {
         /** The lock was not available, and the caller did not ask to wait. */
         BUSY,
@@ -20,7 +20,7 @@ public interface ClaimObserver {
         TIMEOUT,
         /** The program cancelled the claim, or interrupted its thread. */
         CANCELLED,
-        /** The backend refused the claim or did not answer, or the client was closed. */
+        /** The backend refused the claim or did not respond, or the client was closed. */
         ERROR
     }
 

@@ -134,7 +134,7 @@ public interface DistributedLock {
     }
 
     /**
-     * Joins the queue and returns the place in it, without waiting for the lock.
+     * Joins the queue and returns a ticket, without waiting for the lock.
      *
      * @param options the options for the hold, and the maximum wait, after which the ticket is withdrawn
      * @return the ticket; the lock may already have been granted
@@ -208,7 +208,7 @@ public interface DistributedLock {
     }
 
     /**
-     * Returns a view for code that is written against {@link Lock}: re-entrant per thread, with conditions refused. The
+     * Returns a {@link Lock} view of this lock, which is re-entrant per thread and does not support conditions. The
      * threads of one process that use the same returned object exclude each other as well.
      *
      * <p>If the lock is lost while a thread holds it, {@link Lock#unlock()} throws {@link LostMonitorException}, an
@@ -251,7 +251,7 @@ public interface DistributedLock {
     }
 
     /**
-     * Acquires with a timeout, and reports the timeout as an empty result. The caller waits in the queue.
+     * Acquires the lock, or returns an empty result if the timeout elapses first. The caller waits in the queue.
      *
      * @param timeout the maximum wait, at most ten years; zero or less to try once
      * @return the hold, or empty if it was not granted in time
@@ -358,7 +358,7 @@ public interface DistributedLock {
     interface Body<R> {
 
         /**
-         * Does the work.
+         * Runs the work while the lock is held.
          *
          * @param hold the hold, for checking validity and reading the token; it is released afterwards
          * @return the result, as {@link Callable#call()}
@@ -368,14 +368,14 @@ public interface DistributedLock {
     }
 
     /**
-     * Work without a result that runs under a lock.
+     * An action that runs while the lock is held and returns no result.
      *
      * @param <X> the checked exception that it throws
      */
     @FunctionalInterface
     interface LockedAction<X extends Exception> {
         /**
-         * Does the work.
+         * Runs the action while the lock is held.
          *
          * @param hold the hold, which is released afterwards
          * @throws X if the work fails
@@ -384,7 +384,7 @@ public interface DistributedLock {
     }
 
     /**
-     * Work with a result that runs under a lock.
+     * A computation that runs while the lock is held and returns a result.
      *
      * @param <R> the type of the result
      * @param <X> the checked exception that it throws
@@ -392,7 +392,7 @@ public interface DistributedLock {
     @FunctionalInterface
     interface LockedSupplier<R extends @Nullable Object, X extends Exception> {
         /**
-         * Does the work.
+         * Computes the result while the lock is held.
          *
          * @param hold the hold, which is released afterwards
          * @return the result

@@ -80,7 +80,7 @@ public interface DistributedSemaphore {
     LockInfo inspect();
 
     /**
-     * Acquires with a timeout, and reports the timeout as an empty result. The caller waits in the queue.
+     * Acquires permits, or returns an empty result if the timeout elapses first. The caller waits in the queue.
      *
      * @param permits the number of permits
      * @param timeout the maximum wait, at most ten years; zero or less to try once

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Chooses one leader at a time among candidates, so that exactly one instance of a program is active.
+ * An election that chooses one leader at a time among its candidates, typically the instances of a program.
  *
  * <pre>{@code
  * Candidate candidate = locker.election("billing").join("node-7", leadership -> {
@@ -41,8 +41,8 @@ public interface Election {
     LockName name();
 
     /**
-     * Returns the same election with its own lease instead of the client's. A shorter lease replaces a dead leader
-     * sooner, and tolerates only shorter outages. Candidates with different leases can compete. No I/O.
+     * Returns a view of this election that uses the given lease instead of the client's. A shorter lease replaces a
+     * dead leader sooner, and tolerates only shorter outages. Candidates with different leases can compete. No I/O.
      *
      * @param lease the lease of candidates that join through the result; at least 100 ms
      * @return the election with that lease; this object is unchanged
@@ -53,10 +53,10 @@ public interface Election {
     }
 
     /**
-     * Joins the election without a body. The candidate leads from its turn until it resigns, leaves or loses the
-     * leadership. This suits programs that check {@link Candidate#leadership()} before each action. The election does
-     * not wait for such actions: when the candidate gives up the leadership, the next one leads at once. Finish the
-     * work first, or run it in a body.
+     * Joins the election without a {@link Body} to run as the leader. The candidate leads from its turn until it
+     * resigns, leaves or loses the leadership. This suits programs that check {@link Candidate#leadership()} before
+     * each action. The election does not wait for such actions: when the candidate gives up the leadership, the next
+     * one leads at once. Finish the work first, or run it in a body.
      *
      * @param candidate as for {@link #join(String, Body)}
      * @return the candidate, to be closed
@@ -135,7 +135,7 @@ public interface Election {
         void lead(Leadership leadership) throws Exception;
     }
 
-    /** One observer of an election. It ends when it or its client is closed. */
+    /** The registration of a listener that observes an election. It ends when it or its client is closed. */
     interface Observation extends AutoCloseable {
 
         /**

@@ -40,8 +40,8 @@ public interface Leadership {
     void publish(String value);
 
     /**
-     * Returns whether and how the leadership has ended. Compares the monotonic clock with the deadline each time; no
-     * I/O.
+     * Returns how the leadership ended, or an empty result if it has not ended. Compares the monotonic clock with the
+     * deadline each time; no I/O.
      *
      * @return how it ended; empty while the candidate leads
      */

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Describes how a leadership ended.
+ * A description of how a leadership ended.
  *
  * @param reason why it ended
  * @param loss the loss if the reason is {@link Reason#LOST}; otherwise empty
@@ -25,7 +25,7 @@ public record LeadershipEnd(Reason reason, Optional<Loss> loss) {
         }
     }
 
-    /** Why a leadership ended. */
+    /** The reason why a leadership ended. */
     public enum Reason {
         /** The candidate resigned, or its body ended. */
         RESIGNED,

@@ -1,6 +1,6 @@
 package io.locker.api;
 
-/** What the backend knows about the session of a holder or a waiter. */
+/** The state of a holder's or waiter's session, as reported by the backend. */
 public enum Liveness {
     /**
      * The session has not expired. Its process may have died less than one lease ago. On {@code file:}, the process

@@ -19,9 +19,9 @@ public abstract sealed class LockException extends RuntimeException
                 DeadlockException {
     private static final long serialVersionUID = 1L;
 
-    /** What the failed call did to the lock. */
+    /** The effect of a failed call on the lock. */
     public enum Effect {
-        /** The lock is as if the call had not been made. */
+        /** The call did not change the lock. */
         NOTHING_CHANGED,
         /** The lock was changed. */
         CHANGED,

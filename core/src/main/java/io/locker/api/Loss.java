@@ -3,7 +3,7 @@ package io.locker.api;
 import java.util.Objects;
 
 /**
- * Describes how a hold ended without being released by its holder.
+ * A description of how a hold ended without being released by its holder.
  *
  * @param reason why the hold was lost
  * @param name the name of the lock
@@ -26,7 +26,7 @@ public record Loss(Reason reason, LockName name, FencingToken token, String deta
         Objects.requireNonNull(detail, "detail");
     }
 
-    /** Why a hold was lost. */
+    /** The reason why a hold was lost. */
     public enum Reason {
         /** The lease or the maximum hold time expired, or the backend reported that the session has ended. */
         EXPIRED,
@@ -44,7 +44,7 @@ public record Loss(Reason reason, LockName name, FencingToken token, String deta
     }
 
     /**
-     * Returns the loss as fields for a message.
+     * Returns this loss as {@code key=value} fields for a message.
      *
      * @return such as {@code name=orders/42 token=43008 reason=PAUSED detail=...}
      */

@@ -12,8 +12,8 @@ import java.util.List;
 public interface MergeBatch<O, R> {
 
     /**
-     * Returns the hold of the lock that has the name of the merge point. Its token is for the guard of the resource.
-     * Locker releases it when the turn ends; a release by the worker does nothing, and a change of mode is refused.
+     * Returns the hold on the merge point's lock. Its token is for the guard of the resource. Locker releases it when
+     * the turn ends; a release by the worker does nothing, and a change of mode is refused.
      *
      * @return the hold
      */

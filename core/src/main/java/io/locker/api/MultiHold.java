@@ -41,7 +41,7 @@ public interface MultiHold extends AutoCloseable {
     void check();
 
     /**
-     * Returns a future of the first loss.
+     * Returns a future that completes when any of the holds is lost.
      *
      * @return a future that completes when any of the holds is lost
      */

@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Several locks that are taken together, all or none.
+ * A set of locks that are acquired together: either all of them or none.
  *
  * <p>Callers that acquire their locks this way cannot deadlock with each other. On a backend without
  * {@code ATOMIC_MULTI} the locks are taken one after the other in the order of their names, and those taken first are
@@ -51,7 +51,7 @@ public interface MultiLock {
     Optional<MultiHold> tryAcquire();
 
     /**
-     * Acquires with a timeout, and reports the timeout as an empty result. The caller waits in the queue.
+     * Acquires all locks, or returns an empty result if the timeout elapses first. The caller waits in the queue.
      *
      * @param timeout the maximum wait, at most ten years; zero or less to try once
      * @return the hold, or empty if it was not granted in time

@@ -3,7 +3,7 @@ package io.locker.api;
 import java.util.Objects;
 
 /**
- * One period in which a member owns a shard.
+ * A shard and the hold by which a member owns it.
  *
  * @param name the name of the shard; a decimal number if the group was created with a count
  * @param hold the hold of the shard's lock, for guards and for {@link Hold#check()}; the member releases it

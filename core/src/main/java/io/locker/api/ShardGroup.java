@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Spreads a fixed set of shards evenly over the living members of a group.
+ * A group that distributes a fixed set of shards evenly among its live members.
  *
  * <p>Each shard is a lock, so an owner has the guarantees of a {@link Hold}: a later owner has a greater fencing token,
  * and an owner that dies or freezes is replaced when its lease ends. Once the group has settled, the members' numbers
@@ -15,7 +15,7 @@ import java.util.Map;
  */
 public interface ShardGroup {
     /**
-     * Returns the same group with its own lease instead of the client's. No I/O.
+     * Returns a view of this group that uses the given lease instead of the client's. No I/O.
      *
      * @param lease how long the shards of a dead member stay without an owner; at least 100 ms
      * @return the group with that lease

@@ -79,8 +79,8 @@ public interface SingleFlight<T> {
     T get(Callable<? extends T> computation, Duration longest) throws InterruptedException;
 
     /**
-     * Like {@link #get(Callable)}, but does not block. Locker's flights use no thread while they wait; the default
-     * implementation blocks a thread of the common pool.
+     * Returns a future of the result of {@link #get(Callable)}, without blocking. Locker's flights use no thread while
+     * they wait; the default implementation blocks a thread of the common pool.
      *
      * @param computation what to run if no computation is in progress
      * @return a future of the result, or of the exception that {@code get} would throw. Its stages run on the client's
@@ -91,8 +91,8 @@ public interface SingleFlight<T> {
     }
 
     /**
-     * Like {@link #get(Callable, Duration)}, but does not block. Locker's flights use no thread while they wait; the
-     * default implementation blocks a thread of the common pool.
+     * Returns a future of the result of {@link #get(Callable, Duration)}, without blocking. Locker's flights use no
+     * thread while they wait; the default implementation blocks a thread of the common pool.
      *
      * @param computation what to run if no computation is in progress
      * @param longest the maximum wait; at least 1 ms

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * How a claim waits while the lock is held by others.
+ * The strategy by which a claim waits for a lock: queuing or polling.
  *
  * @param interval the pause between two polls; zero to wait in the queue
  */

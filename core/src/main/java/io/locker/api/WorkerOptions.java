@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * How a client runs the workers of merge points and the computations of single flights. Immutable.
+ * Options for running the workers of merge points and the computations of single flights. Immutable.
  *
  * @param maxConcurrency how many names the client works on at a time; further names wait without a thread
  * @param maxRunTime how long one batch or computation may run; empty for no limit
@@ -42,8 +42,8 @@ public record WorkerOptions(int maxConcurrency, Optional<Duration> maxRunTime, O
     }
 
     /**
-     * Sets how many names the client works on at a time. Work that a running worker submits may exceed the limit, so
-     * that nested calls do not starve.
+     * Sets the maximum number of lock names for which the client runs work concurrently. Work that a running worker
+     * submits may exceed the limit, so that nested calls do not starve.
      *
      * @param maxConcurrency at least 1
      * @return a modified copy
@@ -66,8 +66,8 @@ public record WorkerOptions(int maxConcurrency, Optional<Duration> maxRunTime, O
     }
 
     /**
-     * Sets where batches and computations run. A thread that waits in {@link SingleFlight#get} submits its own
-     * computation, so the executor can propagate that thread's context. All other tasks are submitted by a thread
+     * Sets the executor that runs batches and computations. A thread that waits in {@link SingleFlight#get} submits its
+     * own computation, so the executor can propagate that thread's context. All other tasks are submitted by a thread
      * without context. Callers get a {@link LimitReachedException} if the executor rejects their task.
      *
      * @param executor such as one that starts virtual threads; the client never shuts it down

@@ -405,7 +405,7 @@ final class AcquireAttempt {
         CompletableFuture<?> unused = done.whenCompleteAsync(act, executor);
     }
 
-    /** Waits for the result, through interrupts. */
+    /** Waits uninterruptibly for the result. */
     Optional<ClientHold> join() {
         try {
             return done.join();
@@ -422,7 +422,7 @@ final class AcquireAttempt {
         return request.name();
     }
 
-    /** When the time to wait ends; empty for a try, and without a limit. */
+    /** Returns the deadline of the wait; empty for a try or an unlimited wait. */
     OptionalLong giveUpAt() {
         return waitsWithLimit() ? OptionalLong.of(giveUpAt) : OptionalLong.empty();
     }
@@ -431,9 +431,7 @@ final class AcquireAttempt {
         return request.waits() && request.options().waitAtMost().isPresent();
     }
 
-    /**
-     * The number drawn, as soon as the claim has a place or is granted; a {@link TimeoutException} if it came too late.
-     */
+    /** Returns a future of the ticket number, which fails with {@link TimeoutException} if the number is late. */
     CompletableFuture<Long> ticketNumber() {
         return ticketNumber;
     }

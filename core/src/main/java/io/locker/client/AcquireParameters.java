@@ -44,7 +44,7 @@ record AcquireParameters(
         return demand.limit() == 0;
     }
 
-    /** Whether its time to wait may end before a kept lock has come back. */
+    /** Whether the wait may time out before a kept lock has been recalled. */
     boolean waitsBriefly() {
         return mayRecall()
                 && options.waitAtMost()
@@ -52,14 +52,14 @@ record AcquireParameters(
                         .isPresent();
     }
 
-    /** The same without waiting. */
+    /** Returns a copy that does not wait. */
     AcquireParameters once() {
         return waitMode == WaitMode.TICKET
                 ? queuingFor(Duration.ZERO)
                 : new AcquireParameters(name, demand, options, WaitMode.TRY, together);
     }
 
-    /** The same with a place in the queue, for some time. */
+    /** Returns a copy that waits in the queue for at most the given time. */
     AcquireParameters queuingFor(Duration longest) {
         return new AcquireParameters(
                 name,
@@ -69,7 +69,7 @@ record AcquireParameters(
                 together);
     }
 
-    /** The same when a part of the time to wait has passed. */
+    /** Returns a copy whose maximum wait is reduced by the elapsed time. */
     AcquireParameters after(long nanos) {
         if (!waits() || options.waitAtMost().isEmpty()) {
             return this;

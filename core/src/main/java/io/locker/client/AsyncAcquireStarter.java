@@ -5,9 +5,9 @@ import io.locker.spi.TimeSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Starts an attempt on one of the client's few threads. A silent backend can occupy them all. So an attempt whose time
- * is up fails without being sent, once no other attempt has got an answer for a whole request timeout. A backlog on a
- * backend that answers fails nobody.
+ * Starts an attempt on one of the client's few threads. An unresponsive backend can occupy them all. So an attempt that
+ * has timed out fails without being sent, once no other attempt has received a response for a whole request timeout. A
+ * backlog on a responsive backend causes no failures.
  */
 final class AsyncAcquireStarter {
     private final LockClient client;

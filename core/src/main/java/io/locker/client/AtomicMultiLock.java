@@ -83,7 +83,7 @@ final class AtomicMultiLock implements MultiLock {
                         .toList());
     }
 
-    /** What was taken together. */
+    /** The hold on all locks of one claim. */
     private record AtomicMultiHold(LeakDetectingHold whole, List<Hold> holds) implements MultiHold {
         @Override
         public FencingToken token(String name) {
@@ -125,14 +125,14 @@ final class AtomicMultiLock implements MultiLock {
     }
 
     /**
-     * The hold of one lock of those that were taken together in one claim: it is lost with the others. Who releases the
-     * last of them releases them all, and so makes up for what did not get through before.
+     * The hold on one of several locks that one claim acquired; it is lost together with the others. Releasing the last
+     * of them releases the whole claim, which makes up for earlier releases that did not reach the backend.
      */
     private static final class PartialHold implements Hold {
         private final LeakDetectingHold whole;
         private final LockName name;
         private final boolean only;
-        /** How many of the locks their holder has not released. */
+        /** The number of locks that the holder has not yet released. */
         private final AtomicInteger left;
 
         private final AtomicBoolean released = new AtomicBoolean();
@@ -249,7 +249,7 @@ final class AtomicMultiLock implements MultiLock {
             }
         }
 
-        /** Tells the backend; again if it did not get through before. */
+        /** Sends the release to the backend, or resends it if an earlier attempt failed. */
         private Release releasePart() {
             if (isFree) {
                 return Release.RELEASED;

@@ -16,7 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports claims to the observers of a client. Events arise under the mutexes of drivers, so another thread tells them.
+ * Reports claims to the observers of a client. Events arise under the mutexes of drivers, so a separate thread delivers
+ * them.
  */
 final class ClaimReporter {
     private static final int LONGEST_BACKLOG = 100_000;

@@ -36,7 +36,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Claims with work, by the operations that all claims of a client are made of. */
+/** Sends claims that carry work, using the same operations as all other claims of a client. */
 final class ClientWorkClaimSender implements WorkClaimSender {
 
     private final LockClient client;
@@ -124,7 +124,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         return client.threads().callbacks();
     }
 
-    /** A claim that was sent, and what is heard of it. */
+    /** A claim that was sent, and the receiver of its updates. */
     private final class SentClaim implements WorkClaim {
         private final LockName name;
         private final Claim claim;
@@ -138,7 +138,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
             this.claim = claim;
         }
 
-        /** Under the guard of the lock client: only notes what has happened. */
+        /** Runs under the driver's mutex, so it only records the update. */
         private void onUpdate(ClaimHandle from, ClaimUpdate update) {
             if (update instanceof ClaimUpdate.Queued) {
                 queued.complete(true);

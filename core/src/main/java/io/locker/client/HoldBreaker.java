@@ -83,8 +83,8 @@ final class HoldBreaker {
     }
 
     /**
-     * Ends the keeping of a lock before a break, so that the keeper begins no hold on the broken grant. Says whether
-     * the lock came back, which leaves nothing to break.
+     * Recalls a kept lock before a break, so that the keeper begins no hold on the broken grant. Returns whether the
+     * keeper released the lock, which leaves nothing to break.
      */
     private boolean recall(LockName name) {
         AcquireParameters briefly = new AcquireParameters(

@@ -92,7 +92,7 @@ final class KeptLock {
         }
     }
 
-    /** Gets the turn, which one thread has at a time; false if the caller has to ask the backend. */
+    /** Acquires the turn, which one thread has at a time; returns false if the caller must ask the backend. */
     boolean enter(AcquireParameters target, long now) {
         if (!canShareGrant(target.options(), first.options())) {
             end();
@@ -114,7 +114,7 @@ final class KeptLock {
                 return true;
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt(); // the ordinary acquire deals with it
+            Thread.currentThread().interrupt(); // the ordinary acquire handles the interrupt
         }
         end();
         return false;
@@ -236,7 +236,10 @@ final class KeptLock {
         }
     }
 
-    /** Releases a grant without tokens and tries for the next, in one request. Whoever waits gets the lock instead. */
+    /**
+     * Releases a grant whose tokens are used up and tries to acquire a new one, in one request. If another claim is
+     * waiting, it gets the lock instead.
+     */
     private void replaceGrant(ClientHold spent) {
         spent.endBy(unsent -> {});
         AcquireAttempt attempt = AcquireAttempt.unobserved(client, first.once()).keptBy(this);
@@ -255,7 +258,7 @@ final class KeptLock {
         attempt.start();
     }
 
-    /** Does something under the mutex if a hold still borrows the grant, and says whether it does. */
+    /** Runs an action under the mutex if the hold still borrows the grant, and returns whether it did. */
     boolean ifBorrowedBy(KeptHold hold, Runnable act) {
         mutex.lock();
         try {
@@ -286,7 +289,7 @@ final class KeptLock {
                 endedInUse = true;
                 last.becomeOrdinary();
             }
-            turn.release(Integer.MAX_VALUE / 2); // all who wait here find that it is over
+            turn.release(Integer.MAX_VALUE / 2); // the waiting threads find that the period has ended
         } finally {
             mutex.unlock();
         }

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** How a client has used one lock lately, and whether that makes the lock worth keeping. */
 final class KeptLockHeuristic {
 
-    /** After so many prompt grants in quick succession, the client keeps the lock. */
+    /** The number of prompt grants in quick succession after which the client keeps the lock. */
     static final int STREAK = 32;
 
-    /** For so many nanoseconds the client does not keep a lock that others have wanted. */
+    /** How long the client does not keep a lock that other clients have requested, in nanoseconds. */
     static final long COOLDOWN = 5_000_000_000L;
 
     private final ReentrantLock mutex = new ReentrantLock();
@@ -34,14 +34,14 @@ final class KeptLockHeuristic {
         return kept;
     }
 
-    /** The period of keeping that goes on. */
+    /** Returns the current period of keeping, if any. */
     @Nullable
     KeptLock current() {
         KeptLock latest = kept;
         return latest == null || latest.hasEnded() ? null : latest;
     }
 
-    /** Returns the period that goes on, and begins one if the lock is worth it. */
+    /** Returns the current period, or begins one if the lock is worth keeping. */
     @Nullable
     KeptLock keepIfWorthIt(long now, Supplier<KeptLock> period) {
         mutex.lock();
@@ -81,8 +81,8 @@ final class KeptLockHeuristic {
     }
 
     /**
-     * Somebody queues behind a grant. The backend does not say who. When a period begins or ends, this client's kept
-     * and ordinary claims queue behind each other, and that is no reason for a cooldown.
+     * Records that a claim has queued behind a grant. The backend does not identify the claim. When a period begins or
+     * ends, this client's kept and ordinary claims queue behind each other, which must not cause a cooldown.
      */
     void contended(boolean grantIsKept, long now) {
         mutex.lock();

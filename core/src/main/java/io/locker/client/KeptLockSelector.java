@@ -121,7 +121,7 @@ final class KeptLockSelector {
         return hold == null ? null : LeakDetectingHold.of(hold);
     }
 
-    /** Holds with times of their own need timers, and actors must be seen by the search for deadlocks. */
+    /** Holds with their own time limits need timers, and actors must be visible to deadlock detection. */
     private boolean mayKeep(AcquireParameters target) {
         AcquireOptions options = target.options();
         return enabled
@@ -145,7 +145,7 @@ final class KeptLockSelector {
         return usages.size() < MOST ? usages.computeIfAbsent(name, absent -> new KeptLockHeuristic(now)) : null;
     }
 
-    /** Somebody queues behind a grant of this client. Does not block. */
+    /** Records that a claim has queued behind a grant of this client. Does not block. */
     void contended(LockName name, boolean grantIsKept) {
         KeptLockHeuristic usage = usages.get(name);
         if (usage != null) {

@@ -59,7 +59,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A client of one backend: its sessions and its threads, and what can be asked of them. */
+/** A client of one backend, which owns the sessions and threads and creates the locks. */
 public final class LockClient implements AutoCloseable {
     private final ClientContext context;
     private final HoldContext holdContext;
@@ -80,30 +80,30 @@ public final class LockClient implements AutoCloseable {
     private final AtomicReference<@Nullable MergePointRegistry> mergePoints = new AtomicReference<>();
 
     /**
-     * Makes a client of a store. No I/O.
+     * Creates a client of a store. No I/O.
      *
      * @param store the store, closed together with the client
-     * @param settings how to work
+     * @param settings the settings of the client
      */
     public LockClient(StoreBackend store, ClientSettings settings) {
         this(store, settings, context -> new PartitionRouter(context, store));
     }
 
     /**
-     * Makes a client of a log in partitions. No I/O.
+     * Creates a client of a partitioned log. No I/O.
      *
      * @param log the log, closed together with the client
-     * @param settings how to work
+     * @param settings the settings of the client
      */
     public LockClient(PartitionedLog log, ClientSettings settings) {
         this(log, settings, context -> new PartitionRouter(context, log));
     }
 
     /**
-     * Makes a client of a lock service. No I/O.
+     * Creates a client of a lock service. No I/O.
      *
      * @param service the service, closed together with the client
-     * @param settings how to work
+     * @param settings the settings of the client
      */
     public LockClient(ServiceConnector service, ClientSettings settings) {
         this(service, settings, context -> new PartitionRouter(context, service));
@@ -184,9 +184,9 @@ public final class LockClient implements AutoCloseable {
     }
 
     /**
-     * Reports the claims that begin from now on. No I/O.
+     * Adds an observer of all claims that begin after this call. No I/O.
      *
-     * @param observer to whom
+     * @param observer the observer
      */
     public void addObserver(LockObserver observer) {
         reporter.add(observer);
@@ -222,8 +222,8 @@ public final class LockClient implements AutoCloseable {
      * Returns a lock. No I/O.
      *
      * @param name its name
-     * @param mode in which mode to take it
-     * @return its description
+     * @param mode the mode in which to acquire it
+     * @return the lock
      */
     public DistributedLock lock(LockName name, LockMode mode) {
         return new ClientLock(this, name, mode);
@@ -239,17 +239,17 @@ public final class LockClient implements AutoCloseable {
      *
      * @param name its name
      * @param limit how many permits there are
-     * @return its description
+     * @return the semaphore
      */
     public DistributedSemaphore semaphore(LockName name, int limit) {
         return new ClientSemaphore(this, name, limit);
     }
 
     /**
-     * Returns several locks that are taken together. No I/O.
+     * Returns a multi-lock. No I/O.
      *
      * @param names at least one
-     * @return their description
+     * @return the multi-lock
      */
     public MultiLock all(List<LockName> names) {
         return router.grantsAtomically(names)
@@ -261,7 +261,7 @@ public final class LockClient implements AutoCloseable {
      * Returns an election. No I/O.
      *
      * @param name its name, which is that of its lock
-     * @return its description
+     * @return the election
      */
     public Election election(LockName name) {
         context.requireShared("No election can be held", name);
@@ -283,8 +283,8 @@ public final class LockClient implements AutoCloseable {
     /**
      * Returns the merge points of this client. No I/O.
      *
-     * @param name the name for which they are wanted
-     * @return where to make them
+     * @param name the name to report if the backend does not support merging
+     * @return the registry of merge points
      */
     public MergePointRegistry mergePoints(LockName name) {
         context.requireQueue("No work can be merged", name);
@@ -311,11 +311,11 @@ public final class LockClient implements AutoCloseable {
     }
 
     /**
-     * Lists names.
+     * Lists the names of the locks in use.
      *
-     * @param prefix what they begin with
-     * @param after only greater ones
-     * @param limit how many at most
+     * @param prefix the prefix of the names
+     * @param after the exclusive lower bound of the names
+     * @param limit the maximum number of names
      * @return the names, sorted
      */
     public List<LockName> names(String prefix, String after, int limit) {
@@ -329,7 +329,7 @@ public final class LockClient implements AutoCloseable {
     }
 
     /**
-     * Returns what the backend can do.
+     * Returns the capabilities of the backend.
      *
      * @return its capabilities
      */
@@ -361,10 +361,10 @@ public final class LockClient implements AutoCloseable {
     }
 
     /**
-     * Looks at several locks.
+     * Inspects several locks.
      *
      * @param names the locks
-     * @return what is seen of each, in the same order
+     * @return the state of each lock, in the same order
      */
     public List<LockInfo> inspectAll(List<LockName> names) {
         refuseIfClosed("");
@@ -377,7 +377,7 @@ public final class LockClient implements AutoCloseable {
         return router.statusOf(names, this::inspect);
     }
 
-    /** Nobody waits for the answer: during an outage that would take the threads which reconnect and retry. */
+    /** Does not wait for the response: during an outage, that would block the threads that reconnect and retry. */
     void releaseInBackground(ClientHold hold) {
         threads().request(() -> hold.endBy(Runnable::run));
     }
@@ -411,7 +411,7 @@ public final class LockClient implements AutoCloseable {
         return promise;
     }
 
-    /** A future for the program to see: it is completed on the callback thread, and cancelling it ends the attempt. */
+    /** Returns a future for the program. It completes on the callback thread, and cancelling it ends the attempt. */
     CompletableFuture<Hold> promise(AcquireAttempt acquiring) {
         CompletableFuture<Hold> promise = new CompletableFuture<>() {
             @Override
@@ -464,7 +464,7 @@ public final class LockClient implements AutoCloseable {
         for (ClientHold hold : holds) {
             hold.lose(Loss.Reason.CLOSED, "");
         }
-        // The end of the session would free these locks before their least time.
+        // Ending the session would free these locks before their minimum hold time.
         List<ClientHold> lingering =
                 holds.stream().filter(hold -> hold.lingerMicros() > 0).toList();
         lingering.forEach(hold -> hold.handle().release(hold.lingerMicros()));

@@ -25,7 +25,7 @@ final class PollSchedule {
         return request.waits() && !queues && request.waitMode() != LockOperation.WaitMode.TICKET;
     }
 
-    /** The interval that the options name; without one, twice as long each time up to that of the backend. */
+    /** Returns the interval from the options; without one, a delay that doubles up to the backend's interval. */
     long nextDelay() {
         if (!request.options().waiting().isQueue()) {
             return request.options().waiting().interval().toNanos();

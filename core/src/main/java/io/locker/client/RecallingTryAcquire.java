@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a try does when a kept grant may be all that is in its way: it inspects the lock, and queues for a moment if
- * that is so. Queuing makes the keeper give the grant back.
+ * Recalls a kept grant that may be the only obstacle to a try: inspects the lock, and queues briefly if the grant is
+ * kept. Queuing makes the keeper release the grant.
  */
 final class RecallingTryAcquire {
 
@@ -33,7 +33,7 @@ final class RecallingTryAcquire {
         this.attempt = attempt;
     }
 
-    /** Blocks for the inspection, and tells the attempt the outcome later. */
+    /** Blocks for the inspection, and reports the outcome to the attempt later. */
     void run() {
         switch (obstacle()) {
             case NONE -> follow(target.once()); // the keeper may have given it back just now
@@ -81,7 +81,7 @@ final class RecallingTryAcquire {
         try {
             lock = client.inspect(name);
         } catch (LockException | IllegalStateException unknown) {
-            return Obstacle.HOLD_OR_WAITER; // the backend's last word stands
+            return Obstacle.HOLD_OR_WAITER; // keep the backend's last response
         }
         List<LockInfo.Holder> holders = lock.holders().stream()
                 .filter(holder -> conflicts(holder.share()))

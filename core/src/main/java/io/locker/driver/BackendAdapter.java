@@ -12,12 +12,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Where the claims on some names are made: a store, or one partition of a log. Everything else about locks is the same
- * everywhere.
+ * The interface to the backend for a set of lock names: a store, a service, or one partition of a log. All other lock
+ * logic is independent of the backend.
  */
 public interface BackendAdapter {
 
-    /** Makes the backend ready to be asked, so that no lease runs meanwhile; blocks for the request timeout at most. */
+    /** Prepares the backend for requests before a lease starts to run; blocks for at most the request timeout. */
     void join();
 
     /** Returns whether {@link #join} has made progress, even if it then timed out. */
@@ -25,16 +25,16 @@ public interface BackendAdapter {
         return false;
     }
 
-    /** Sends what the keeper of a session asks, and blocks until the answer is there. */
+    /** Sends a session's request, and blocks until the response arrives. */
     BackendResponse send(BackendRequest request, SessionDriver session);
 
-    /** A session is open: from now on this client does its share of the clearing up. */
+    /** Called when a session has opened, so that this client starts its share of the clean-up. */
     void sessionOpened();
 
-    /** A session is over, and its claims with it. */
+    /** Ends the claims of a session that has ended. */
     void sessionEnded(SessionDriver session, Function<LockName, LockException> why);
 
-    /** Takes a new claim, and who hears the first updates about it. */
+    /** Submits a new claim, with the listener for its first updates. */
     ClaimHandle want(
             LockName name, SessionDriver session, LockOperation operation, BiConsumer<ClaimHandle, ClaimUpdate> turn);
 
@@ -46,15 +46,15 @@ public interface BackendAdapter {
         return false;
     }
 
-    /** A lock as it is now. */
+    /** Returns the current state of a lock. */
     LockInfo inspect(LockName name);
 
-    /** A page of the names in use. */
+    /** Returns one page of the names in use. */
     List<LockName> names(String prefix, String after, int limit);
 
-    /** Gives back all that a session has and awaits; what cannot be done in time is left to its end. */
+    /** Releases and withdraws all claims of a session; those that remain at the deadline end with the session. */
     void leave(SessionDriver session, long giveUpAt);
 
-    /** Ends what goes on at the backend, which is closed next. */
+    /** Stops all activity before the backend is closed. */
     void close();
 }

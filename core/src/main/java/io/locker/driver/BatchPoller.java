@@ -64,7 +64,7 @@ final class BatchPoller {
                 read(batch(round, done), dead);
             }
         } catch (RuntimeException e) {
-            // Each driver meets the failure itself, if it concerns its lock.
+            // Each driver polls by itself, and so encounters the failure if it affects its lock.
             round.subList(done, round.size()).forEach(poll -> poll.driver.onBatchPoll(null, 0));
         } finally {
             scheduled.set(false);

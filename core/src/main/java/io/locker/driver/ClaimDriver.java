@@ -6,49 +6,48 @@ import io.locker.statemachine.Claim;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Who carries out the operations about a claim, on the threads that want them. */
+/** Executes the operations on a claim, on the threads that submit them. */
 public interface ClaimDriver {
 
-    /** Takes an operation about a claim that has its handle here. */
+    /** Submits an operation on a claim whose handle belongs to this driver. */
     void want(LockOperation operation);
 
     /**
-     * Withdraws a claim that has not been answered; one that has is left as it is.
+     * Withdraws a claim unless it has already been granted or refused.
      *
-     * @param timeIsUp whether the backend, if it has not said anything about the claim yet, still does so once, and
-     *     grants it or not
+     * @param timeIsUp whether to wait for the backend's first response, which may still grant the claim
      */
     void withdrawUnlessAnswered(ClaimHandle handle, boolean timeIsUp);
 
-    /** Nobody needs updates about this claim any more. */
+    /** Stops delivering updates for a claim. */
     void forget(ClaimHandle handle);
 
-    /** Waits until a thread that is handing out the updates of one answer has handed out all of them. No I/O. */
+    /** Waits until all updates of the response that is being dispatched have been delivered. No I/O. */
     void awaitDelivery();
 
     /**
-     * Talks to the backend on this thread until there is nothing to ask, somebody else does, or the caller has what it
-     * came for; what is left then goes on on another thread.
+     * Sends requests on this thread until none is left, another thread takes over, or {@code satisfied} returns true.
+     * Any remaining requests are sent on another thread.
      */
     void drive(BooleanSupplier satisfied);
 
-    /** Does the same on another thread. */
+    /** Sends the pending requests on another thread. */
     void driveLater();
 
-    /** Who else was at the lock when this client saw it last. */
+    /** Returns the other holders and waiters of the lock, as this client last saw them. */
     LockInfo others(ClaimHandle handle);
 
     /**
-     * The claims that wait with work at a lock that is held, in order, with those of this client. A service is asked;
-     * it may show only the first of very many.
+     * Returns the waiting claims that carry work for a held lock, in order, including those of this client. On a
+     * service this takes a request, and a long list may be truncated.
      */
     List<Claim> waitingWork(ClaimHandle holder);
 
-    /** Whether {@link #waitingWork} asks the backend each time. */
+    /** Returns whether each call of {@link #waitingWork} sends a request to the backend. */
     default boolean asksForWaitingWork() {
         return false;
     }
 
-    /** How many claims are in front of one that waits, as far as is known. */
+    /** Returns the last known number of claims ahead of a waiting claim. */
     int position(ClaimHandle handle);
 }

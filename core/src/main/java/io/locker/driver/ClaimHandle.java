@@ -65,7 +65,7 @@ public final class ClaimHandle {
         return session;
     }
 
-    /** Who holds by this claim, if circles of waiting are looked for here; else empty. */
+    /** Returns the actor of this claim if the client detects deadlocks itself; otherwise an empty string. */
     public String actor() {
         return actor;
     }
@@ -74,12 +74,12 @@ public final class ClaimHandle {
         actor = who;
     }
 
-    /** Whether the claim has got its first answer: granted or not. */
+    /** Returns whether the claim has been granted or has ended without a grant. */
     public boolean isAnswered() {
         return phase != ClaimPhase.PENDING;
     }
 
-    /** Completes when the store has taken the release, or the claim is gone in another way. */
+    /** Returns a future that completes when the backend has recorded the release, or the claim has otherwise ended. */
     public CompletableFuture<ClaimUpdate> end() {
         return end;
     }
@@ -88,18 +88,18 @@ public final class ClaimHandle {
         return queuePosition;
     }
 
-    /** Whether the claim waited in the backend's queue, and not only behind a thread of this process. */
+    /** Returns whether the claim waited in the backend's queue, and not only behind a thread of this process. */
     public boolean queuedAtBackend() {
         ClaimUpdate.Queued queued = queuePosition;
         return queued != null && queued.number() != 0;
     }
 
-    /** The grant is kept between holds, until this is run. */
+    /** Marks the grant as kept between holds, and sets the task that ends the keeping. */
     public void keptUntil(Runnable ending) {
         endKeeping = ending;
     }
 
-    /** If the grant is kept, that ends now. */
+    /** Stops keeping the grant, if it is kept. */
     public void stopKeeping() {
         Runnable ending = endKeeping;
         if (ending != null) {
@@ -111,12 +111,12 @@ public final class ClaimHandle {
         hold = present;
     }
 
-    /** Remembers how the hold ends, for observers; to be called before there is a hold. */
+    /** Enables recording of how the hold ends, for observers. Must be called before the hold is created. */
     public void recordHoldEnd() {
         holdEnd = new CompletableFuture<>();
     }
 
-    /** A hold was lost for a reason, or released. One that has changed its mode lives on in its successor. */
+    /** Records that a hold was lost or released. A hold that has changed its mode continues in its successor. */
     public void holdEnded(HoldListener ended, Loss.@Nullable Reason reason) {
         CompletableFuture<Optional<Loss.Reason>> recorded = holdEnd;
         if (recorded != null && (reason != null || ended.equals(hold))) {
@@ -128,7 +128,7 @@ public final class ClaimHandle {
         CompletableFuture<?> unused = Objects.requireNonNull(holdEnd).thenAccept(act);
     }
 
-    /** Queues the release of the grant; whoever drives next sends it. */
+    /** Queues the release of the grant, to be sent by the next thread that drives. */
     public void release(long lingerMicros) {
         driver.want(new LockOperation.Release(id, lingerMicros));
         releasing = true;
@@ -144,15 +144,15 @@ public final class ClaimHandle {
         return releasing;
     }
 
-    /** Sends what is queued, and waits for the end of the claim until a moment of the clock. */
+    /** Sends the queued operations, and waits until the claim ends or the deadline passes. */
     public void awaitEnd(long giveUpAt, TimeSource time) {
         driver.drive(() -> end.isDone() || time.nanos() - giveUpAt >= 0);
         boolean unused = time.await(giveUpAt, end);
     }
 
     /**
-     * Sends an operation that changes the hold, and waits for what becomes of it. Values and results are handed over
-     * one at a time, beside one change of mode: what is told does not say which of several it is about.
+     * Sends an operation that changes the hold, and returns a future of its result. At most one attachment or
+     * settlement may be pending, in addition to one change of mode, because updates do not identify their operation.
      */
     public CompletableFuture<ClaimUpdate> change(LockOperation operation) {
         CompletableFuture<ClaimUpdate> pending = new CompletableFuture<>();
@@ -165,7 +165,7 @@ public final class ClaimHandle {
         return pending;
     }
 
-    /** The hold is lost, as its session knows: what was to become of it will not. */
+    /** Completes the pending changes with the loss that the session has reported. */
     public void lost(ClaimUpdate.Lost update) {
         onReleaseOrLoss.run();
         complete(conversion, update);
@@ -206,7 +206,7 @@ public final class ClaimHandle {
         return after == ClaimPhase.ENDED;
     }
 
-    /** What the updates are about; a value is attached at once, so that a failure is rather its own. */
+    /** Returns the future that an update completes. A failure is attributed to a pending attachment first. */
     private @Nullable CompletableFuture<ClaimUpdate> changed(ClaimUpdate update) {
         CompletableFuture<ClaimUpdate> attaching = attachment;
         boolean converts = update instanceof ClaimUpdate.Converted || update instanceof ClaimUpdate.Busy;

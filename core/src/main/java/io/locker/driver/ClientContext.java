@@ -10,14 +10,14 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What all parts of one client share: its settings, its threads, what its backend can do, and whether it is closed. */
+/** The state that all parts of one client share: settings, threads, capabilities, and whether it is closed. */
 public final class ClientContext {
     private final ClientSettings settings;
     private final Capabilities capabilities;
     private final ClientThreads threads = new ClientThreads();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** The context of a client that is open. Starts no thread. */
+    /** Creates the context of an open client. Starts no thread. */
     public ClientContext(ClientSettings settings, Capabilities capabilities) {
         this.settings = settings;
         this.capabilities = capabilities;
@@ -27,7 +27,7 @@ public final class ClientContext {
         return settings.time();
     }
 
-    /** The lease of holds that name none. */
+    /** Returns the default lease. */
     public Duration lease() {
         return settings.lease();
     }
@@ -41,7 +41,7 @@ public final class ClientContext {
         return settings.requestTimeout();
     }
 
-    /** Who the client is, as shown to others. */
+    /** Returns the name of the client, as shown to other clients. */
     public String holder() {
         return settings.holder();
     }
@@ -67,7 +67,7 @@ public final class ClientContext {
         return closed.compareAndSet(false, true);
     }
 
-    /** Refuses what needs a clock that all clients share. */
+    /** Throws if the backend has no clock that all clients share. */
     public void requireTime(String what, LockName name) {
         require(Capability.STORE_TIME, what, "has no time of its own", name);
     }

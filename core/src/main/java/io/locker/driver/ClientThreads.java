@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The daemon threads of one client. They are few whatever it holds or awaits, and end when nothing has been done for a
- * while.
+ * The daemon threads of one client. Their number does not depend on how many locks the client holds or awaits, and they
+ * end when idle.
  */
 public final class ClientThreads {
     private static final int IO_THREADS = 4;
@@ -59,19 +59,19 @@ public final class ClientThreads {
         };
     }
 
-    /** Requests to the store that nobody's own thread makes; says whether it will be made. */
+    /** Runs a backend request in the background, and returns whether the task was accepted. */
     public boolean request(Runnable task) {
         return execute(requests, task);
     }
 
-    /** The same; after the end on this thread, which then hears that it is too late. */
+    /** Runs a backend request in the background, or on the calling thread if the client is closed. */
     public void requestOrRun(Runnable task) {
         if (!request(task)) {
             task.run();
         }
     }
 
-    /** What a try asks about a lock that may be kept. It waits for the answer, and must not hold up releases. */
+    /** Runs the recall of a lock that may be kept. The task waits for a response, and must not delay releases. */
     public void recall(Runnable task) {
         if (!execute(recalls, task)) {
             task.run();
@@ -83,14 +83,14 @@ public final class ClientThreads {
         execute(recalls, task);
     }
 
-    /** Heartbeats, which must not stand behind other requests, nor behind those of another session. */
+    /** Runs a heartbeat, without queuing it behind other requests or the heartbeats of other sessions. */
     public void heartbeat(Runnable task) {
         execute(heartbeats, task);
     }
 
     /**
-     * What the program wants to be told: one after the other, and never on a thread that anything else waits for. What
-     * comes after the end is told too, because somebody may wait for it.
+     * Returns the executor for the program's callbacks, which run one at a time and never on a thread that the client
+     * depends on. Callbacks also run after the client is closed, because the program may be waiting for them.
      */
     public Executor callbacks() {
         return task -> callbacks.execute(() -> {
@@ -99,12 +99,17 @@ public final class ClientThreads {
         });
     }
 
-    /** Whether the caller is a callback. It must not wait for a future of the client, which only it could complete. */
+    /**
+     * Returns whether the current thread is running a callback. A callback must not wait for a future of the client,
+     * because only its own thread could complete that future.
+     */
     public boolean isCallbackThread() {
         return Thread.currentThread().equals(callbackThread);
     }
 
-    /** Fails a program's future with a timeout. To explain it may take a request, which must not delay callbacks. */
+    /**
+     * Fails a program's future with a timeout. Building the message may take a request, which must not delay callbacks.
+     */
     public void timeOut(CompletableFuture<?> promise, Supplier<? extends RuntimeException> explained) {
         executeAlways(timeouts, "locker-timeout-after-close", () -> {
             RuntimeException why = explained.get();
@@ -112,29 +117,33 @@ public final class ClientThreads {
         });
     }
 
-    /** Runs each task on its own thread, because it may block for a long time. Callers limit the number of tasks. */
+    /**
+     * Returns an executor that runs each task on its own thread, because a task may block for a long time. Callers
+     * limit the number of tasks.
+     */
     public Executor workers() {
         return task -> executeAlways(workers, "locker-worker-after-close", task);
     }
 
     /**
-     * Handles the outcomes of claims with work, without I/O. Closing produces many, so this thread ends only when idle.
+     * Returns the executor that handles the outcomes of claims with work, without I/O. Closing produces many outcomes,
+     * so its thread ends only when idle.
      */
     public Executor mergeSteps() {
         return mergeSteps;
     }
 
-    /** What the program's log is told: that may be slow, so nothing else waits for it but the end of the client. */
+    /** Runs a logging task on a separate thread, because logging may be slow. Only {@link #close} waits for it. */
     public void log(Runnable task) {
         executeAlways(logs, "locker-log-after-close", task);
     }
 
-    /** Counts a hold that the log is to hear was still out when the client closed. */
+    /** Counts a hold that was still held when the client closed, and returns the new count. */
     public int countHoldLostToClose() {
         return holdsLostToClose.incrementAndGet();
     }
 
-    /** What observers are told, in order also after the end: this thread is never shut down, and ends when idle. */
+    /** Notifies observers in order, even after the client is closed. The thread ends only when idle. */
     public void report(Runnable task) {
         reports.execute(task);
     }
@@ -145,7 +154,7 @@ public final class ClientThreads {
         }
     }
 
-    /** A future for the program to see: what a function makes of a result, on the callback thread. */
+    /** Returns a future for the program, which is completed on the callback thread with the mapped result. */
     public <T extends @Nullable Object, R> CompletableFuture<R> promise(
             CompletableFuture<T> result, Function<T, R> meaning) {
         CompletableFuture<R> promise = new CompletableFuture<>();
@@ -169,7 +178,7 @@ public final class ClientThreads {
         }
     }
 
-    /** A future for the program to see: the result of a request that blocks. */
+    /** Runs a blocking request in the background, and returns a future of its result for the program. */
     public <R> CompletableFuture<R> later(Supplier<R> request) {
         CompletableFuture<R> result = new CompletableFuture<>();
         CompletableFuture<R> promise = promise(result, value -> value);
@@ -177,7 +186,7 @@ public final class ClientThreads {
         return promise;
     }
 
-    /** Says whether the task will be run: after the end it is not. */
+    /** Returns whether the task was accepted, which it is not after the client is closed. */
     static boolean execute(ThreadPoolExecutor pool, Runnable task) {
         try {
             pool.execute(task);
@@ -192,7 +201,7 @@ public final class ClientThreads {
         }
     }
 
-    /** Lets what is queued finish, and takes nothing new. Waits a moment for the log, as the process may end next. */
+    /** Lets queued tasks finish, and rejects new ones. Waits briefly for logging, because the process may exit next. */
     public void close() {
         requests.shutdown();
         recalls.shutdown();

@@ -6,24 +6,23 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Lets one thread at a time do something with a state machine, and then hand on what came of it.
+ * A mutex that lets one thread at a time act on a state machine, and then dispatches the results.
  *
- * <p>What is posted waits for nobody: whoever has the guard does it before he goes, so that many threads who want
- * something at a time do not stand in line. An act that is posted when its owner has looked for the last time, and has
- * not let the guard go yet, would be left to nobody. So he looks once more after that; and whoever posts later finds
- * the guard free.
+ * <p>Posting an action never blocks: the thread that holds the mutex runs it before unlocking, so that concurrent
+ * callers do not queue. An action that is posted between that thread's last check and its unlock would be missed. The
+ * thread therefore checks once more after unlocking; a later poster finds the mutex free.
  */
 final class CombiningMutex {
     private final ReentrantLock lock = new ReentrantLock();
     private final Queue<Runnable> posted = new ConcurrentLinkedQueue<>();
     private final Runnable afterwards;
 
-    /** Takes what is done after each act, still under the guard. */
+    /** Creates a mutex with a task that runs after each action, while the mutex is still held. */
     CombiningMutex(Runnable afterwards) {
         this.afterwards = afterwards;
     }
 
-    /** Does something now, after what was posted before. */
+    /** Runs an action now, after all previously posted actions. */
     <T> T with(Supplier<T> act) {
         lock.lock();
         try {
@@ -37,7 +36,7 @@ final class CombiningMutex {
         }
     }
 
-    /** Does something now that gives nothing. */
+    /** Runs an action that has no result. */
     void with(Runnable act) {
         lock.lock();
         try {
@@ -50,7 +49,7 @@ final class CombiningMutex {
         }
     }
 
-    /** Does something soon: on this thread, or on the one that has the guard. It must not fail. */
+    /** Runs an action on this thread, or on the thread that holds the mutex. The action must not throw. */
     void post(Runnable act) {
         posted.add(act);
         doPostedIfFree();

@@ -24,14 +24,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Clears away what the dead left behind at locks that nobody asks for any more, and own claims that came back.
+ * Removes the claims of dead sessions from locks that are no longer requested, and this client's own claims that have
+ * reappeared.
  *
- * <p>Looks at one page of names at a time: again at once while there is something to clear, and after a minute
- * otherwise, going on where it stopped. Every client does this, so the more there are the sooner a lock is looked at. A
- * lock that somebody inspects is looked at sooner: else who looks again and again would see the dead for long.
+ * <p>Checks one page of names at a time: again immediately while there is something to remove, and otherwise after a
+ * minute, resuming where it stopped. Every client does this, so more clients mean that a lock is checked sooner. An
+ * inspected lock is checked early; otherwise repeated inspections would keep showing dead claims.
  *
- * <p>Clients share the work: each reads a page in random order, and stops once it has met a few sessions that all live,
- * for these read it too. So a client's cost does not grow with the number of clients.
+ * <p>Clients share the work: each reads a page in random order, and stops once it has found a few sessions that are all
+ * alive, because their clients read the page too. So a client's cost does not grow with the number of clients.
  */
 final class DeadSessionCleanup {
     private static final int PAGE = 100;
@@ -81,7 +82,7 @@ final class DeadSessionCleanup {
             clearSample(List.of(name).iterator());
             clearUnchecked();
         } catch (LockException | UnreadableDataException e) {
-            // Who may not write can look all the same, and what is wrong with the store is told to who asks for more.
+            // A read-only user can still inspect locks. Other operations report the store's failures.
             Objects.requireNonNull(e);
         } finally {
             checking.set(false);
@@ -114,7 +115,7 @@ final class DeadSessionCleanup {
         }
     }
 
-    /** Looks at nothing more. */
+    /** Stops the clean-up. */
     void close() {
         TimeSource.Timer timer = next.getAndSet(null);
         if (timer != null) {
@@ -142,7 +143,7 @@ final class DeadSessionCleanup {
         again(found ? NO_PAUSE : PAUSE);
     }
 
-    /** Says whether there was something to clear. */
+    /** Returns whether there was anything to remove. */
     boolean clear(List<LockName> page) {
         List<LockName> shuffled = new ArrayList<>(page);
         Collections.shuffle(shuffled, ThreadLocalRandom.current());
@@ -154,7 +155,7 @@ final class DeadSessionCleanup {
         return found;
     }
 
-    /** Reads locks until it has met enough sessions, and says whether there was something to clear. */
+    /** Reads locks until it has found enough sessions, and returns whether there was anything to remove. */
     private boolean clearSample(Iterator<LockName> names) {
         Map<LockName, DecodedRecord> records = new LinkedHashMap<>();
         Set<String> suspects = new TreeSet<>();

@@ -2,15 +2,18 @@ package io.locker.driver;
 
 import io.locker.api.Loss;
 
-/** What a hold hears from its claim and its session. The caller may hold a driver's mutex, so nothing here blocks. */
+/**
+ * Receives a hold's events from its claim and its session. The caller may hold a driver's mutex, so nothing here
+ * blocks.
+ */
 public interface HoldListener {
 
-    /** Somebody has begun to wait for the lock. */
+    /** Called when another claim has started to wait for the lock. */
     void contended();
 
-    /** The backend has ended the grant. If the session is lost too, the reason that counts is the session's. */
+    /** Called when the backend has ended the grant. If the session is lost too, its reason takes precedence. */
     void takenAway(Loss.Reason reason, String detail);
 
-    /** The hold ends against its holder's will; the first reason counts. */
+    /** Marks the hold as lost; only the first reason is recorded. */
     void lose(Loss.Reason reason, String detail);
 }

@@ -24,11 +24,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What was seen of a lock, as it is shown to people. */
+/** Creates {@link LockInfo} snapshots from the internal state of a lock. */
 public final class LockInfoFactory {
     private LockInfoFactory() {}
 
-    /** Nothing is known. */
+    /** Returns an empty snapshot for a lock whose state is unknown. */
     public static LockInfo unknown(LockName name) {
         return new LockInfo(name, 0, List.of(), List.of(), Optional.empty());
     }
@@ -49,14 +49,12 @@ public final class LockInfoFactory {
         return ids;
     }
 
-    /**
-     * A lock whose holders stand in one view and whose waiters in another, at a time of the backend in microseconds.
-     */
+    /** Takes the holders from one view and the waiters from another, at a backend time in microseconds. */
     public static LockInfo of(LockView written, LockView coming, long now) {
         return of(new Views(written, coming, now), grant -> true);
     }
 
-    /** Who else is there, by a record that was read so many nanoseconds ago. Ages are those of the present. */
+    /** Returns the other claims in a record that was read some nanoseconds ago, with ages adjusted to the present. */
     static LockInfo without(ClaimId own, DecodedRecord decoded, long nanosAgo) {
         long readAt = decoded.record().now();
         return of(
@@ -64,12 +62,12 @@ public final class LockInfoFactory {
                 grant -> !grant.claim().id().equals(own));
     }
 
-    /** Who else is there, as {@link #of(LockView, LockView, long)} shows it. */
+    /** Returns the other claims, as {@link #of(LockView, LockView, long)} shows them. */
     static LockInfo without(ClaimId own, LockView lock, long now) {
         return of(new Views(lock, lock, now), grant -> !grant.claim().id().equals(own));
     }
 
-    /** The lock with the own claim as its only holder, where the others were seen without it. */
+    /** Returns a snapshot with the given claim as the only holder, based on a snapshot that omits that claim. */
     public static LockInfo with(Claim own, FencingToken token, LockInfo others) {
         Holder holder = holder(own, new GrantInfo(token, Optional.empty(), false));
         return new LockInfo(others.name(), others.limit(), List.of(holder), others.waiters(), others.value());

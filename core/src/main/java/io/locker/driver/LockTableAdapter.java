@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backend in which one state machine has all claims of the client, whatever their locks: takes operations to it and
- * updates from it, and wakes it when something is due.
+ * A backend in which one state machine has all claims of the client, whatever their locks. This class passes operations
+ * to the state machine, dispatches its updates, and runs its timer.
  */
 abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     private final ClientContext client;
@@ -54,10 +54,10 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     /** Takes the updates from the state machine. */
     abstract List<ClaimUpdate> updates();
 
-    /** Hands on what the state machine answered to questions. */
+    /** Dispatches the state machine's responses to pending requests. */
     abstract void handOnAnswers();
 
-    /** When the state machine is to be asked again. */
+    /** Returns when the state machine must run again. */
     abstract long due();
 
     /** Takes the state machine's warning about fallen tokens; null if there is none. */
@@ -122,17 +122,17 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         return time;
     }
 
-    /** Only under the guard. */
+    /** Requires the mutex. */
     final boolean isClosed() {
         return closed;
     }
 
-    /** Does something with the state machine under the guard, and hands on what came of it. */
+    /** Runs an action on the state machine under the mutex, and dispatches the results. */
     final <T> T guarded(Supplier<T> act) {
         return guard.with(act);
     }
 
-    /** Does the same for what gives nothing. */
+    /** Does the same for an action without a result. */
     final void guarded(Runnable act) {
         guard.with(act);
     }
@@ -148,7 +148,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         warn(tokenWarnings, takeWarning());
     }
 
-    /** Sets the alarm for what is to be done later. */
+    /** Sets the timer for the next due work. */
     final void rest() {
         guarded(() -> {
             long due = due();
@@ -176,7 +176,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         }
     }
 
-    /** Nothing is to be done any more. */
+    /** Stops all further work. */
     final void stop() {
         guarded(() -> {
             closed = true;
@@ -224,9 +224,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         });
     }
 
-    /**
-     * Hands on an operation; if the state machine fails, that is told to those who asked, and not to who has the guard.
-     */
+    /** Submits an operation. A failure goes to the claim's owner, not to the thread that holds the mutex. */
     private void tell(ClaimHandle handle, LockOperation operation) {
         try {
             take(handle.name(), operation);
@@ -260,7 +258,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
 
     @Override
     public final void leave(SessionDriver session, long giveUpAt) {
-        // The end of the session frees all that it has.
+        // Ending the session frees all its claims.
     }
 
     @Override

@@ -32,9 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A log as a backend: runs one {@link LogParticipant} on real threads.
  *
- * <p>Whoever wants something appends it on its own thread, together with what others want; the thread of the log's
- * delivery applies entries and remembers what they mean. Joining the log and saving snapshots is done on threads of the
- * client.
+ * <p>A caller appends its operation on its own thread, together with those of other callers. The log's delivery thread
+ * applies entries and records their results. Joining the log and saving snapshots run on threads of the client.
  */
 final class LogAdapter extends LockTableAdapter {
     private final LogBackend log;
@@ -50,7 +49,7 @@ final class LogAdapter extends LockTableAdapter {
         feed = new LogFollower(this, log);
     }
 
-    /** Does something with the participant under the guard, and hands on what came of it. */
+    /** Runs an action on the participant under the mutex, and dispatches the results. */
     <T extends @Nullable Object> T with(Function<LogParticipant, T> act) {
         return guarded(() -> act.apply(participant));
     }
@@ -156,7 +155,7 @@ final class LogAdapter extends LockTableAdapter {
         return response != null ? response : new BackendResponse.Failed(tooLate());
     }
 
-    /** Asks something, and waits for the answer for the request timeout at most; null if none came. */
+    /** Sends a request, and waits for at most the request timeout; returns null if no response arrived. */
     private @Nullable BackendResponse question(ToLongFunction<LogParticipant> asks) {
         long deadline = now() + client().requestTimeout().toNanos();
         while (true) {
@@ -215,7 +214,7 @@ final class LogAdapter extends LockTableAdapter {
 
     @Override
     public void sessionOpened() {
-        // Whoever follows the log watches over all sessions.
+        // Every participant that follows the log monitors all sessions.
     }
 
     private static LockInfo info(LogParticipant participant, LockName name) {
@@ -244,7 +243,7 @@ final class LogAdapter extends LockTableAdapter {
         return with(one -> one.position(handle.id()));
     }
 
-    /** Waits until this participant knows all that was in the log when it asked. */
+    /** Waits until this participant has applied all entries that were in the log at the time of the call. */
     private void catchUp() {
         BackendResponse response = question(LogParticipant::read);
         if (response == null) {

@@ -46,7 +46,7 @@ final class LogFollower {
         return hasReceivedEntry;
     }
 
-    /** Does what is to be done at the log beside appending, on this thread; saves snapshots only if told to. */
+    /** Performs the log I/O other than appends on this thread; saves snapshots only if {@code saves} is true. */
     void pump(boolean saves) {
         ReplicaIoRequest task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
         while (task != null) {
@@ -94,7 +94,7 @@ final class LogFollower {
         tell(participant -> participant.taskFailed(why, adapter.now()));
     }
 
-    /** Something that is done with the participant and gives nothing. */
+    /** An action on the participant that has no result. */
     private interface ParticipantAction {
         void on(LogParticipant participant);
     }
@@ -135,7 +135,7 @@ final class LogFollower {
         }
     }
 
-    /** Hears what the log delivers, on the log's thread. */
+    /** Receives the log's entries, on the log's thread. */
     private final class EntryListener implements Follower {
         @Override
         public void entry(Entry entry) {
@@ -152,7 +152,7 @@ final class LogFollower {
         }
     }
 
-    /** Says from time to time how far it has caught up, and once that it takes no part any more. */
+    /** Logs the catch-up progress periodically, and logs once that the participant has stopped. */
     private void report(Progress progress) {
         String report = catchUp.report(progress, adapter.now());
         if (report != null) {

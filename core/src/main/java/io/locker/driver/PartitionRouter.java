@@ -18,13 +18,13 @@ public final class PartitionRouter {
     private final Backend backend;
     private final List<? extends BackendAdapter> adapters;
 
-    /** The router of a store. No I/O. */
+    /** Creates a router for a store. No I/O. */
     public PartitionRouter(ClientContext client, StoreBackend store) {
         backend = store;
         adapters = List.of(new StoreAdapter(client, store));
     }
 
-    /** The router of a log. No I/O. */
+    /** Creates a router for a log. No I/O. */
     public PartitionRouter(ClientContext client, PartitionedLog log) {
         backend = log;
         adapters = log.partitions().stream()
@@ -32,7 +32,7 @@ public final class PartitionRouter {
                 .toList();
     }
 
-    /** The router of a service. No I/O. */
+    /** Creates a router for a service. No I/O. */
     public PartitionRouter(ClientContext client, ServiceConnector service) {
         backend = service;
         adapters = List.of(new ServiceAdapter(client, service, ParticipantSettings.of(SessionPool.newId())));
@@ -47,13 +47,15 @@ public final class PartitionRouter {
         return adapters.stream().anyMatch(BackendAdapter::hasBegunToJoin);
     }
 
-    /** Whether one claim can take all these locks at once. That needs one lock table that has them all. */
+    /**
+     * Returns whether one claim can acquire all these locks atomically, which requires them to be in one lock table.
+     */
     public boolean grantsAtomically(List<LockName> names) {
         List<BackendAdapter> used = names.stream().map(this::of).distinct().toList();
         return used.size() == 1 && used.get(0) instanceof LockTableAdapter;
     }
 
-    /** Several locks as they are now: in few requests on a store, and elsewhere one after the other. */
+    /** Returns the current state of several locks, read in batches on a store and one by one elsewhere. */
     public List<LockInfo> inspectAll(List<LockName> names, Function<LockName, LockInfo> inspectOne) {
         return adapters.get(0) instanceof StoreAdapter store
                 ? store.inspectAll(names)
@@ -79,7 +81,7 @@ public final class PartitionRouter {
         return adapters.get(0) instanceof StoreAdapter;
     }
 
-    /** A page of the names in use. */
+    /** Returns one page of the names in use. */
     public List<LockName> names(String prefix, String after, int limit) {
         if (adapters.size() == 1) {
             return adapters.get(0).names(prefix, after, limit);
@@ -91,7 +93,7 @@ public final class PartitionRouter {
                 .toList();
     }
 
-    /** Ends all that goes on, and closes the backend. */
+    /** Stops all activity, and closes the backend. */
     public void close() {
         adapters.forEach(BackendAdapter::close);
         backend.close();

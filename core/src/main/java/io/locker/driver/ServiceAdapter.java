@@ -38,15 +38,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A lock service as a backend: runs one {@link ServiceClient} on real threads.
  *
- * <p>Whoever wants something sends it on its own thread, together with what others want; the thread of the connection
- * remembers what it hears. Lines are opened by those who ask something and wait for the answer, or on threads of the
- * client.
+ * <p>A caller sends its operation on its own thread, together with those of other callers. The connection's thread
+ * records the messages that it receives. Connections are opened by callers that wait for a response, or on threads of
+ * the client.
  */
 final class ServiceAdapter extends LockTableAdapter {
-    /** How long an explanation of a failure is waited for: it is worth less than the failure itself. */
+    /** How long to wait for the details of a failure, which matter less than reporting the failure promptly. */
     private static final Duration EXPLANATION = Duration.ofSeconds(1);
 
-    /** One thread sends so many times what others want, before it goes its own way. */
+    /** The maximum number of rounds in which one thread sends on behalf of other threads. */
     private static final int MOST_ROUNDS = 8;
 
     private final ServiceConnector service;
@@ -56,9 +56,9 @@ final class ServiceAdapter extends LockTableAdapter {
     private @Nullable ConnectionListener present;
     private boolean sending;
     private long respondedAt;
-    /** How often somebody wanted that something is sent since it was seen last. */
+    /** The number of requests to send since the last check. */
     private final AtomicInteger looks = new AtomicInteger();
-    /** An explanation did not come in time, and nothing was heard since. */
+    /** Whether a request for details has timed out, and no message has arrived since. */
     private boolean mute;
 
     ServiceAdapter(ClientContext client, ServiceConnector service, ParticipantSettings settings) {
@@ -124,10 +124,13 @@ final class ServiceAdapter extends LockTableAdapter {
         send();
     }
 
-    /** What is sent at one time, and where. */
+    /** The calls that are sent together, and their connection. */
     private record Batch(ServiceConnector.ServiceConnection connection, List<ServiceCall> calls) {}
 
-    /** Sends what there is to send. If another thread does that already, it looks once more before it goes. */
+    /**
+     * Sends the pending calls. If another thread is already sending, that thread checks again before it returns. If
+     * another thread does that already, it looks once more before it goes.
+     */
     private void send() {
         if (looks.getAndIncrement() > 0) {
             return;
@@ -151,7 +154,7 @@ final class ServiceAdapter extends LockTableAdapter {
         rest();
     }
 
-    /** Sends until nothing is left, or it was done so often; returns how often. */
+    /** Sends until nothing is left or the limit of rounds is reached; returns the number of rounds. */
     private int sendFrom(int begun) {
         int rounds = begun;
         Batch batch = guarded(() -> sending ? null : nextBatch());
@@ -244,7 +247,7 @@ final class ServiceAdapter extends LockTableAdapter {
         }
     }
 
-    /** Hears what is said on one connection. */
+    /** Receives the messages of one connection. */
     private final class ConnectionListener implements ServiceConnector.ServiceListener {
         private ServiceConnector.@Nullable ServiceConnection connection;
         private @Nullable LockException over;
@@ -321,12 +324,12 @@ final class ServiceAdapter extends LockTableAdapter {
         if (request instanceof BackendRequest.OpenSession
                 && response instanceof BackendResponse.Failed failed
                 && failed.why().effect() == LockException.Effect.NOTHING_CHANGED) {
-            guarded(() -> sessions.remove(session.id(), session)); // it never lived, so nobody will say that it ended
+            guarded(() -> sessions.remove(session.id(), session)); // never opened, so no end is reported
         }
         return response;
     }
 
-    /** Asks something, and waits for the answer. */
+    /** Sends a request, and waits for the response. */
     private Response question(ToLongFunction<ServiceClient> asks, Duration atMost) {
         return question(asks, atMost, false);
     }
@@ -363,7 +366,7 @@ final class ServiceAdapter extends LockTableAdapter {
         // The service watches over all sessions.
     }
 
-    /** Asks how a lock is, if that can be known soon: nothing depends on it. */
+    /** Inspects a lock for diagnostics only; returns null if the response does not arrive promptly. */
     private @Nullable LockInspected explanation(LockName name) {
         if (!guarded(() -> serviceClient.isConnected() && !mute)) {
             return null;

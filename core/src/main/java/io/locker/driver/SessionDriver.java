@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one {@link SessionLifecycle} on real threads, and tells its holds when it is lost. */
+/** Runs one {@link SessionLifecycle} on real threads, and notifies its holds when the session is lost. */
 public final class SessionDriver {
     private final ClientContext client;
     private final BackendAdapter adapter;
@@ -55,7 +55,7 @@ public final class SessionDriver {
         return session.timeToLive();
     }
 
-    /** Where its claims are made. */
+    /** Returns the adapter to which this session's claims are sent. */
     public BackendAdapter adapter() {
         return adapter;
     }
@@ -64,7 +64,7 @@ public final class SessionDriver {
         return claims.incrementAndGet();
     }
 
-    /** Until when the holds of this session are good; read without waiting for anybody. */
+    /** Returns the deadline of this session's holds, without blocking. */
     public long deadline() {
         return deadline;
     }
@@ -87,7 +87,7 @@ public final class SessionDriver {
         }
     }
 
-    /** Sees to it that the store has recorded the session, on the caller's thread. */
+    /** Ensures that the backend has recorded the session, on the caller's thread. */
     void open() {
         if (phase() != SessionLifecycle.Phase.NEW) {
             return;
@@ -115,7 +115,7 @@ public final class SessionDriver {
         }
     }
 
-    /** Who waited for the opening must not open it after all: its client does not know it any more. */
+    /** Ends a session that failed to open, so that a waiting thread cannot open it after the client has dropped it. */
     private void endUnlessOpened() {
         if (keeper.phase() == SessionLifecycle.Phase.NEW) {
             keeper.close(time.nanos());
@@ -153,7 +153,7 @@ public final class SessionDriver {
         return holds;
     }
 
-    /** Why the session is over if its deadline has passed, whether or not anybody has noticed yet; else null. */
+    /** Returns the reason for the loss if the deadline has passed, even if it is not yet reported; otherwise null. */
     public Loss.@Nullable Reason overdue() {
         guard.lock();
         try {
@@ -164,7 +164,7 @@ public final class SessionDriver {
         }
     }
 
-    /** The backend says that the session is over. */
+    /** Handles the backend's report that the session has ended. */
     void toldOver() {
         guard.lock();
         try {
@@ -176,7 +176,7 @@ public final class SessionDriver {
         tellLoss();
     }
 
-    /** Notices now what a timer would notice a little later: that the deadline has passed. */
+    /** Checks now whether the deadline has passed, without waiting for the timer. */
     public void notice() {
         if (noticing.getAndSet(true)) {
             return; // a loop over isValid() must not start a thread each time
@@ -253,8 +253,8 @@ public final class SessionDriver {
     }
 
     /**
-     * On the timer's thread: while a request hangs, only the passing of the deadline is noticed, and that must not wait
-     * for it.
+     * Runs on the timer's thread. It checks the deadline even while a request hangs, and must not wait for that
+     * request.
      */
     private void timeHasCome() {
         boolean hangs;
@@ -299,8 +299,9 @@ public final class SessionDriver {
     }
 
     /**
-     * Ends the session, and waits until the store knows: a heartbeat may be under way, and whoever waits for its answer
-     * ends the session then. What cannot be told to the store in time, it finds out when the lease is over.
+     * Ends the session, and waits until the backend has recorded that. If a heartbeat is in flight, the thread that
+     * awaits its response closes the session. If the backend cannot be reached in time, the session ends when its lease
+     * expires.
      */
     public void close(long giveUpAt) {
         guard.lock();

@@ -62,10 +62,7 @@ public final class SessionPool {
         }
     }
 
-    /**
-     * Returns the living session of a lease in a backend, and opens one if there is none; blocks for at most one
-     * request.
-     */
+    /** Returns the live session for a lease and a backend, opening one if necessary; blocks for at most one request. */
     public SessionDriver open(BackendAdapter place, Duration lease) {
         Use use = new Use(place, lease);
         SessionDriver session = find(use);
@@ -168,7 +165,7 @@ public final class SessionPool {
         return true;
     }
 
-    /** An id of 130 random bits, so that none is ever used twice. */
+    /** Returns an id of 130 random bits, so that no id is ever reused. */
     public static String newId() {
         StringBuilder id = new StringBuilder(ID_LENGTH);
         for (byte random : randomBytes()) {
@@ -177,7 +174,7 @@ public final class SessionPool {
         return id.toString();
     }
 
-    /** Asks the system itself where it can be asked: Java's generator takes long to load, for the few bytes needed. */
+    /** Reads the operating system's random source if possible, because Java's generator is slow to load. */
     private static byte[] randomBytes() {
         byte[] bytes = new byte[ID_LENGTH];
         try (InputStream system = new FileInputStream("/dev/urandom")) {
@@ -200,7 +197,7 @@ public final class SessionPool {
         }
     }
 
-    /** The sessions that were opened last. */
+    /** Returns the most recently opened sessions. */
     public List<SessionDriver> sessions() {
         guard.lock();
         try {

@@ -43,10 +43,10 @@ import java.util.function.Supplier;
 
 /** A store as a backend: one lock client for each lock in use. */
 final class StoreAdapter implements BackendAdapter {
-    /** Room that a claim takes in a document, at least: bounds the waiters of a lock by what the store can keep. */
+    /** The minimum size of a claim in a document, which bounds a lock's waiters by what the store can keep. */
     private static final int CLAIM_SIZE = 100;
 
-    /** A closing client takes one more thread for each so many locks, up to a limit: stores commit writes in groups. */
+    /** A closing client uses one thread per this many locks, up to a limit, because stores commit writes in groups. */
     private static final int LOCKS_PER_THREAD = 100;
 
     private static final int MOST_THREADS = 32;
@@ -141,7 +141,7 @@ final class StoreAdapter implements BackendAdapter {
 
     @Override
     public void join() {
-        // A store can be asked at once.
+        // A store needs no preparation.
     }
 
     @Override
@@ -196,7 +196,7 @@ final class StoreAdapter implements BackendAdapter {
         return new BackendResponse.Alive(false);
     }
 
-    /** A backend that throws anything else has a fault; what it changed is not known. */
+    /** Any other exception indicates a bug in the backend, so the outcome is unknown. */
     private static LockException unexpected(BackendRequest request, RuntimeException e) {
         return new OutcomeUnknownException(
                 "The backend failed in a way that it should not. request="
@@ -301,8 +301,8 @@ final class StoreAdapter implements BackendAdapter {
     }
 
     /**
-     * Ends what own living sessions have at a lock although nobody here looks after it: a store may lose a release.
-     * Says whether there was any such thing.
+     * Ends the claims that this client's live sessions have on a lock but no longer track, because a store may lose a
+     * release. Returns whether there were any.
      */
     boolean endForgottenClaims(LockName name, Set<String> seen) {
         boolean found = false;
@@ -339,7 +339,7 @@ final class StoreAdapter implements BackendAdapter {
         return reading(name, () -> describe(name, store.read(name)));
     }
 
-    /** Several locks as they are now, in few requests. */
+    /** Returns the current state of several locks, in few requests. */
     List<LockInfo> inspectAll(List<LockName> names) {
         return readAll(names, this::describe);
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** What elections need from a client beyond the public API of a lock. */
+/** The operations that elections need from a client beyond the public API of a lock. */
 public interface ElectionLocks {
     /** Queues a claim in update mode. Does not block. */
     Turn enqueue(LockName name, AcquireOptions options);

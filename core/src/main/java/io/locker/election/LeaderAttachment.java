@@ -7,10 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a leader attaches to the lock of its election: a line that says what it is and whose, and then the text. Any
- * other text that is attached there says nothing about the election.
+ * The value that a leader attaches to the lock of its election: a header line with the kind and the leader's token,
+ * followed by the text. The election ignores any other attached value.
  *
- * @param kind what the text is
+ * @param kind the kind of text
  * @param token the token of the leader that attached it
  * @param text the value, or the name of the next leader
  */
@@ -18,11 +18,11 @@ public record LeaderAttachment(Kind kind, FencingToken token, String text) {
     private static final Pattern FORM =
             Pattern.compile("election/1 (value|next) ([1-9][0-9]{0,18})\n(.*)", Pattern.DOTALL);
 
-    /** What the text is. */
+    /** The kind of attached text. */
     public enum Kind {
         /** The value that the leader has published. */
         VALUE("value"),
-        /** To whom the leader has handed over; whoever else gets the lock lets it pass. */
+        /** The name of the designated successor; any other candidate that is granted the lock releases it. */
         NEXT("next");
 
         private final String word;
@@ -32,7 +32,7 @@ public record LeaderAttachment(Kind kind, FencingToken token, String text) {
         }
     }
 
-    /** Reads the value of a lock; empty if no leader attached it. */
+    /** Parses the attached value of a lock; returns an empty result if no leader attached it. */
     public static Optional<LeaderAttachment> of(Optional<LockInfo.AttachedValue> attached) {
         return attached.map(value -> FORM.matcher(value.text()))
                 .filter(Matcher::matches)

@@ -28,11 +28,11 @@ public final class LockElection implements Election {
     private final Settings settings;
 
     /**
-     * How an election works.
+     * The settings of an election.
      *
      * @param time the clock and the timers
-     * @param lookAgain how long an observer waits between two looks, and a candidate after it led
-     * @param lease how long a body may go on after its leader gave up the lead
+     * @param lookAgain the polling interval of an observer, and the pause of a candidate after its leadership
+     * @param lease how long a body may keep running after its leader has resigned
      * @param requestTimeout how long a request may take
      */
     public record Settings(TimeSource time, Duration lookAgain, Duration lease, Duration requestTimeout) {}

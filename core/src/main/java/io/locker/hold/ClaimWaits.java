@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for updates on the client's clock, and for grants. If a thread waits long or times out on a lock that any
- * client in its own process holds, the log or the exception says so; the backend alone could not tell.
+ * Waits for updates on the client's clock, and for grants. If a thread waits for a long time or times out on a lock
+ * that any client in its own process holds, the log or the exception reports that; the backend alone could not detect
+ * it.
  */
 public final class ClaimWaits {
     /** How long a thread waits for its own process before a warning is logged. */

@@ -85,7 +85,7 @@ public final class ClientHold implements HoldListener {
         }
     }
 
-    /** Continues a kept grant as the hold that borrowed it last. */
+    /** Transfers a kept grant to the hold that borrowed it last. */
     public void continueAs(FencingToken borrowed, long takenAt) {
         token = borrowed;
         terms = new HoldTerms(name(), takenAt, terms.longest(), terms.least(), terms.attached());
@@ -98,7 +98,7 @@ public final class ClientHold implements HoldListener {
         }
     }
 
-    /** The holds of a session that have not ended. */
+    /** Returns the holds of a session that have not ended. */
     public static Stream<ClientHold> of(SessionDriver session) {
         return session.holds().stream().map(ClientHold.class::cast);
     }
@@ -162,7 +162,7 @@ public final class ClientHold implements HoldListener {
         return state.get() == State.HELD && !isPastDeadline();
     }
 
-    /** Like {@link #isValid()}, but without side effects. */
+    /** Returns whether the hold is valid, like {@link #isValid()} but without side effects. */
     public boolean isHeld() {
         return state.get() == State.HELD && deadline() - client.time().nanos() > 0;
     }

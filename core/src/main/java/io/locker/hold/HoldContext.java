@@ -4,7 +4,7 @@ import io.locker.api.LockName;
 import io.locker.driver.ClientContext;
 
 /**
- * What the holds of one client share.
+ * The state that the holds of one client share.
  *
  * @param client the client's settings and threads
  * @param deadlocks tracks which actors hold and wait in the client

@@ -23,7 +23,7 @@ import java.util.Optional;
 public record HoldTerms(
         LockName name, long grantedAt, long longest, long least, Optional<LockInfo.AttachedValue> attached) {
 
-    /** The terms of a hold that is granted now. */
+    /** Returns the terms of a hold that is granted now. */
     public static HoldTerms of(ClientContext client, LockName name, AcquireOptions options, LockDetails lock) {
         long longest = options.maxHold().map(Duration::toNanos).orElse(Long.MAX_VALUE);
         if (!options.renewal()) {

@@ -47,7 +47,7 @@ public final class Authority {
     }
 
     /**
-     * Returns the credentials as they are given.
+     * Returns the credentials as given in the address.
      *
      * @return the credentials, of which one part may be missing; empty if the address has none
      */
@@ -56,7 +56,7 @@ public final class Authority {
     }
 
     /**
-     * Returns the credentials for a backend that needs both parts or neither.
+     * Returns the credentials for a backend that needs both a user name and a password, or neither.
      *
      * @param source the source of a password that replaces the one in the address; null for none
      * @return credentials with a non-empty user name and a non-null password; empty if there are none
@@ -75,7 +75,7 @@ public final class Authority {
     }
 
     /**
-     * Returns the credentials in the address for a backend that needs both parts or neither.
+     * Returns the credentials in the address for a backend that needs both a user name and a password, or neither.
      *
      * @return credentials with a non-empty user name and a non-null password; empty if the address has none
      * @throws IllegalArgumentException if one part is missing

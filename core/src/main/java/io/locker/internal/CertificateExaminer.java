@@ -44,7 +44,7 @@ public final class CertificateExaminer {
     private final Checkup checkup;
     private final Set<X500Principal> issuers = new HashSet<>();
 
-    /** What a protocol exchanges in plain text before the TLS handshake. */
+    /** The plain-text exchange that a protocol performs before the TLS handshake. */
     public interface Preamble {
         /** For a protocol that starts with the handshake. */
         Preamble NONE = socket -> {};

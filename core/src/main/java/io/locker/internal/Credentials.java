@@ -14,7 +14,7 @@ public record Credentials(
         String user,
         @Nullable String fixedPassword,
         @Nullable PasswordSource source) {
-    /** Neither a user name nor a password. */
+    /** Credentials with neither a user name nor a password. */
     public static final Credentials NONE = new Credentials("", null);
 
     /**
@@ -46,7 +46,7 @@ public record Credentials(
                         BackendUri.decode(encoded.substring(colon + 1)));
     }
 
-    /** Hides the user name too, because Redis takes a single word for a password. */
+    /** Returns a placeholder that hides the user name too, because Redis treats a single word as a password. */
     @Override
     public String toString() {
         return "***";

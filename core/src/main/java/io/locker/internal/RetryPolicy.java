@@ -7,7 +7,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import java.time.Duration;
 
-/** Tells outages from refusals that a retry would only repeat. */
+/** Distinguishes outages from refusals, which a retry would only repeat. */
 public final class RetryPolicy {
     /** How long a background task waits after a refusal. It does not give up, because an operator may fix the cause. */
     public static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(10);

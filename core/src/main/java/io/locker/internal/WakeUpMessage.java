@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A wake-up from a channel on which users may publish who cannot write the locks. Its record therefore counts only if
- * it is signed with a key that the store keeps from them.
+ * A wake-up from a channel that is also open to users without write access to the locks. Its record is therefore
+ * trusted only if it is signed with a key that those users cannot read.
  *
  * <p>A plain message is the name of the lock. A signed one continues with a line break, the time of the swap and a
  * space, {@code REVISION LENGTH:DOCUMENT}, and {@code ID LENGTH:REQUEST} for each request in the inbox. Lengths count
@@ -80,7 +80,7 @@ public record WakeUpMessage(LockName name, @Nullable LockRecord record) {
     }
 
     /**
-     * Calls a listener.
+     * Delivers this wake-up to a listener.
      *
      * @param listener the listener of the woken session
      */

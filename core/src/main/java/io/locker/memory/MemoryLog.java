@@ -13,7 +13,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** A log in this process's memory, for tests; each client opens it for itself. Each follower has a daemon thread. */
+/** An in-memory log for tests, which each client opens separately. Each follower has a daemon thread. */
 public final class MemoryLog {
     private static final Capabilities CAPABILITIES = Capabilities.ofMachine(Set.of(Capability.STORE_TIME));
 

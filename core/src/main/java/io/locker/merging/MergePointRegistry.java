@@ -22,7 +22,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** All merge points of one client. What is submitted on one name goes together, whoever has made the merge point. */
+/**
+ * The merge points of one client. Operations on the same name are batched together, whichever merge point instance they
+ * were submitted to.
+ */
 public final class MergePointRegistry {
     private final WorkClaimSender claims;
     private final MergeContext context;
@@ -36,10 +39,10 @@ public final class MergePointRegistry {
     record Added(ClaimLoop loop, Submission submission) {}
 
     /**
-     * Makes the merge points of a client. No I/O.
+     * Creates the registry of a client. No I/O.
      *
      * @param claims how the client claims locks
-     * @param client a name for the client that none ever had or will have
+     * @param client a name for the client that is never reused
      */
     public MergePointRegistry(WorkClaimSender claims, String client) {
         this.claims = claims;
@@ -50,10 +53,10 @@ public final class MergePointRegistry {
      * Returns a merge point. No I/O.
      *
      * @param name its name
-     * @param options how values travel, and how much at a time
+     * @param options the codecs and limits
      * @param worker applies a batch
-     * @param <O> what is submitted
-     * @param <R> what comes of it
+     * @param <O> the type of an operation
+     * @param <R> the type of a result
      * @return the merge point
      */
     public <O, R> MergePoint<O, R> mergePoint(
@@ -62,12 +65,12 @@ public final class MergePointRegistry {
     }
 
     /**
-     * Returns a computation that one does for all. No I/O.
+     * Returns a single flight. No I/O.
      *
      * @param name its name
-     * @param codec how the result travels
+     * @param codec the codec for the result
      * @param <T> the type of the result
-     * @return the computation
+     * @return the single flight
      */
     public <T> SingleFlight<T> singleFlight(LockName name, TextCodec<T> codec) {
         return new ClientSingleFlight<>(this, name, codec, maxRunTime());
@@ -126,9 +129,9 @@ public final class MergePointRegistry {
     }
 
     /**
-     * Lets the batches end that are being applied, so that all whom they are for can be told.
+     * Waits for the running batches to finish, so that their callers receive the results.
      *
-     * @param giveUpAt until when to wait for that, on the client's clock
+     * @param giveUpAt the deadline, on the client's clock
      */
     public void close(long giveUpAt) {
         long lastBatchAt = giveUpAt - (giveUpAt - claims.time().nanos()) / 2;

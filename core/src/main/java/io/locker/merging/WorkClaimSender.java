@@ -12,7 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** How one client claims locks with work that whoever holds the lock may do for it: all that merging needs of it. */
+/** The client operations that merging needs: sending claims with work that any holder of the lock may do. */
 public interface WorkClaimSender {
 
     /**
@@ -27,9 +27,9 @@ public interface WorkClaimSender {
     WorkClaim claim(LockName name, String work, String purpose, boolean announced);
 
     /**
-     * Says whether the client is closed, so that nothing will come of any claim.
+     * Returns whether the client is closed, so that no claim can succeed.
      *
-     * @return whether it is
+     * @return true if the client is closed
      */
     boolean isClosed();
 
@@ -50,8 +50,8 @@ public interface WorkClaimSender {
     }
 
     /**
-     * Waits on a worker's thread, for as long as it takes. Merging waits only here, in {@link #await} and on the two
-     * clocks, so that a simulation can decide when each thread runs.
+     * Waits for a future on a worker's thread, without a time limit. Merging waits only here, in {@link #await} and on
+     * the two clocks, so that a simulation can decide when each thread runs.
      *
      * @param future what to wait for
      * @param <T> the type of its result
@@ -61,7 +61,7 @@ public interface WorkClaimSender {
         return future.join();
     }
 
-    /** Returns whether the backend has ever answered this client. */
+    /** Returns whether the backend has ever responded to this client. */
     boolean hasReachedBackend();
 
     /** Logs, at a bounded rate, why a caller without a timeout keeps waiting. */
@@ -70,13 +70,13 @@ public interface WorkClaimSender {
     /** Returns the concurrency, the time limit and the executor of workers. */
     WorkerOptions workerOptions();
 
-    /** Returns how much the backend accepts at a time. */
+    /** Returns the size limits of the backend. */
     Limits limits();
 
     /** Reads a lock from the backend. */
     LockInfo inspect(LockName name);
 
-    /** Returns where short steps run that call no code of the program. */
+    /** Returns the executor for short steps that call no application code. */
     default Executor background() {
         return workers();
     }
@@ -94,7 +94,7 @@ public interface WorkClaimSender {
      * @param sharesResults whether equal results take room only once
      */
     record Limits(int claimBytes, int resultBytes, boolean sharesResults) {
-        /** With the other commands of a log entry, this stays below Kafka's minimum of 1 MiB. */
+        /** The limits of a log or a service, which keep a log entry below Kafka's minimum of 1 MiB. */
         public static final Limits OF_LOG_OR_SERVICE = new Limits(Integer.MAX_VALUE, 400_000, false);
 
         /** Returns the limits of a store, where the claims of all clients share one document. */
@@ -104,24 +104,25 @@ public interface WorkClaimSender {
     }
 
     /**
-     * Returns where workers run: on threads that may be blocked for as long as they like.
+     * Returns the executor for workers, whose threads may block indefinitely.
      *
      * @return the executor
      */
     Executor workers();
 
     /**
-     * Returns where the stages of a program's futures run.
+     * Returns the executor for the stages of a program's futures.
      *
      * @return the executor
      */
     Executor callbacks();
 
     /**
-     * Waits on a caller's thread. If that takes long and a hold of this process is in the way, the log is told.
+     * Waits for a future on a caller's thread. Logs a warning if a hold of this process blocks the caller for a long
+     * time.
      *
      * @param answer what to wait for
-     * @param seen who is at the lock
+     * @param seen supplies the last known state of the lock
      * @param <T> the type of the answer
      * @return the answer
      * @throws InterruptedException if the thread is interrupted
@@ -133,53 +134,56 @@ public interface WorkClaimSender {
     interface WorkClaim {
 
         /**
-         * Completes once, never exceptionally.
+         * Returns a future of the claim's outcome, which never completes exceptionally.
          *
-         * @return what becomes of the claim
+         * @return the future
          */
         CompletableFuture<ClaimOutcome> outcome();
 
-        /** Completes when the claim may be waiting in the backend, where other holders can see its work. */
+        /**
+         * Returns a future that completes when the claim may be waiting in the backend, where holders can see its work.
+         */
         CompletableFuture<?> queued();
 
-        /** Gives the claim up, unless its outcome is there. */
+        /** Withdraws the claim, unless it already has an outcome. */
         void withdraw();
 
         /**
-         * Returns who was at the lock when it was seen last, with the hold of this claim. A service is asked.
+         * Returns the last known state of the lock, including the hold of this claim. On a service this takes a
+         * request.
          *
-         * @return what was seen
+         * @return the state of the lock
          */
         LockInfo seen();
     }
 
-    /** What becomes of a claim with work. */
+    /** The outcome of a claim with work. */
     sealed interface ClaimOutcome {
 
         /**
-         * The lock is held.
+         * The lock was granted.
          *
-         * @param turn what can be done now
+         * @param turn the turn in which work can be done
          */
         record Granted(Turn turn) implements ClaimOutcome {}
 
         /**
          * Another holder has done the work.
          *
-         * @param result what it says came of it
+         * @param result the result that the holder reported
          */
         record Settled(String result) implements ClaimOutcome {}
 
         /**
-         * The claim is gone and nobody said what became of the work.
+         * The claim ended without a result for its work.
          *
-         * @param why why
-         * @param wasKnown whether somebody may have seen the claim, and done the work
+         * @param why the failure
+         * @param wasKnown whether a holder may have seen the claim, and done the work
          */
         record Failed(RuntimeException why, boolean wasKnown) implements ClaimOutcome {}
     }
 
-    /** A hold under which the work of others can be done. For one thread at a time. */
+    /** A hold under which the work of other claims can be done. For one thread at a time. */
     interface Turn {
 
         /**
@@ -195,41 +199,42 @@ public interface WorkClaimSender {
         }
 
         /**
-         * Returns what waits behind the hold, as far as it is known without waiting for long.
+         * Returns the work of the waiting claims, as far as it is known without a long wait.
          *
-         * @return the work of the claims that came with some, by what names them, in their order
+         * @return the work by claim, in queue order
          * @throws io.locker.api.LockException if it cannot be read
          */
         Map<String, String> waiting();
 
         /**
-         * Says whether {@link #waiting} asks the backend each time.
+         * Returns whether each call of {@link #waiting} sends a request to the backend.
          *
          * @return true for a service
          */
         boolean asksForWaitingWork();
 
         /**
-         * Like {@link #settle}, but tells nobody unless the backend can make sure that no other claim waits with work.
+         * Delivers results like {@link #settle}, but only if the backend can ensure that no other claim waits with
+         * work.
          *
-         * @param results what came of the work, by claim
-         * @return false if nobody was told; {@link #waiting} then shows the claims that came before this call
+         * @param results the results by claim
+         * @return false if nothing was delivered; {@link #waiting} then shows the claims that arrived before this call
          */
         boolean settleUnlessOthersWait(Map<String, String> results);
 
         /**
-         * Ends the waiting of claims whose work is done. Who does not wait any more is passed over.
+         * Delivers results to the claims whose work is done. Claims that are no longer waiting are skipped.
          *
-         * @param results what came of the work, by claim; may be empty, to find out whether the hold is still held
-         * @throws io.locker.api.LockLostException if the hold was lost before; nobody was told anything
-         * @throws io.locker.api.LockException if it is not known whether they were told
+         * @param results the results by claim; may be empty, to check whether the hold is still held
+         * @throws io.locker.api.LockLostException if the hold was lost; nothing was delivered
+         * @throws io.locker.api.LockException if it is unknown whether the results were delivered
          */
         void settle(Map<String, String> results);
 
         /**
-         * Releases the hold, and does not wait for it.
+         * Releases the hold without waiting for the response.
          *
-         * @return completes when the backend has answered, or has not in time
+         * @return a future that completes when the backend has responded, or the request has timed out
          */
         CompletableFuture<?> release();
     }

@@ -31,23 +31,23 @@ public final class AcquireLifecycle {
         DONE
     }
 
-    /** How an acquire waits. A try has neither kind of wait. */
+    /** A property of the way in which an acquire waits. A try has neither kind of wait. */
     public enum Trait {
-        /** It waits until the driver reports a timeout. */
+        /** The acquire waits until the driver reports a timeout. */
         LIMITED_WAIT,
-        /** It waits until it is granted or cancelled. */
+        /** The acquire waits until it is granted or cancelled. */
         UNLIMITED_WAIT,
-        /** It repeats a try instead of queuing. */
+        /** The acquire repeats a try instead of queuing. */
         POLLS,
-        /** Its wait is too short to detect a dead holder, so it ends with a try, which does detect one. */
+        /** The wait is too short to detect a dead holder, so the acquire ends with a try, which does detect one. */
         FINAL_TRY,
-        /** It recalls a kept lock that it finds busy. */
+        /** The acquire recalls a kept lock that it finds busy. */
         RECALLS,
-        /** Its wait is shorter than a recall, so it may start one after the timeout. */
+        /** The wait is shorter than a recall, so the acquire may start one after the timeout. */
         RECALLS_LATE
     }
 
-    /** What the driver must do next. */
+    /** The action that the driver must perform next. */
     public enum Action {
         /** Wait for the next event. */
         NONE,

@@ -10,20 +10,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request to a store. A {@link StoreLockClient} and a {@link SessionLifecycle} say what to ask; somebody else sends
- * it.
+ * One request to a store. {@link StoreLockClient} and {@link SessionLifecycle} create requests; a driver sends them.
  */
 public sealed interface BackendRequest {
 
     /**
-     * Read the record of a lock.
+     * A request to read the record of a lock.
      *
      * @param name the lock
      */
     record Read(LockName name) implements BackendRequest {}
 
     /**
-     * Append requests to the inbox of a lock.
+     * A request to append to the inbox of a lock.
      *
      * @param name the lock
      * @param requests encoded requests
@@ -32,7 +31,7 @@ public sealed interface BackendRequest {
     record Post(LockName name, List<String> requests, Set<String> wake) implements BackendRequest {}
 
     /**
-     * Write the document of a lock if nobody else did.
+     * A request to write the document of a lock, unless another client has changed it.
      *
      * @param swap the write
      * @param release the same write, if it need not wait for the disk; else null
@@ -40,21 +39,21 @@ public sealed interface BackendRequest {
     record Write(Swap swap, @Nullable UncontendedRelease release) implements BackendRequest {}
 
     /**
-     * Find out which sessions are dead.
+     * A request to determine which sessions are dead.
      *
      * @param suspects the sessions
      */
     record FindDeadSessions(Set<String> suspects) implements BackendRequest {}
 
     /**
-     * Record a session.
+     * A request to record a new session.
      *
      * @param session the session
      */
     record OpenSession(NewSession session) implements BackendRequest {}
 
     /**
-     * Extend the life of a session.
+     * A request to renew a session.
      *
      * @param session its id
      * @param timeout how long to wait for the response before the connection counts as dead
@@ -62,7 +61,7 @@ public sealed interface BackendRequest {
     record Heartbeat(String session, Duration timeout) implements BackendRequest {}
 
     /**
-     * End a session.
+     * A request to end a session.
      *
      * @param session its id
      */

@@ -5,41 +5,42 @@ import io.locker.spi.LockRecord;
 import io.locker.spi.SwapResult;
 import java.util.Set;
 
-/** The answer to a {@link BackendRequest}. */
+/** The response to a {@link BackendRequest}. */
 public sealed interface BackendResponse {
 
     /**
-     * To {@link BackendRequest.Read} and {@link BackendRequest.Post}.
+     * The response to {@link BackendRequest.Read} and {@link BackendRequest.Post}.
      *
      * @param record the record as it is now
      */
     record CurrentRecord(LockRecord record) implements BackendResponse {}
 
     /**
-     * To {@link BackendRequest.Write}.
+     * The response to {@link BackendRequest.Write}.
      *
      * @param result whether it was written, and the record as it is now
      */
     record Written(SwapResult result) implements BackendResponse {}
 
     /**
-     * To {@link BackendRequest.FindDeadSessions}.
+     * The response to {@link BackendRequest.FindDeadSessions}.
      *
      * @param dead the suspects that are dead
      */
     record DeadSessions(Set<String> dead) implements BackendResponse {}
 
     /**
-     * To {@link BackendRequest.OpenSession}, {@link BackendRequest.Heartbeat} and {@link BackendRequest.CloseSession}.
+     * The response to {@link BackendRequest.OpenSession}, {@link BackendRequest.Heartbeat} and
+     * {@link BackendRequest.CloseSession}.
      *
      * @param alive whether the session is alive now
      */
     record Alive(boolean alive) implements BackendResponse {}
 
     /**
-     * To any: there was no answer.
+     * The failure of any request.
      *
-     * @param why says whether anything may have been changed
+     * @param why the exception, which indicates whether anything may have changed
      */
     record Failed(LockException why) implements BackendResponse {}
 }

@@ -10,65 +10,62 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link ProcessClaimCoordinator} has to know of the backend where claims are made: how to send something there,
- * and how claims stand there.
+ * The backend-specific part of a {@link ProcessClaimCoordinator}: sends operations, and reports the status of claims.
  *
- * @param <C> a claim with what this kind of backend has to know of it
+ * @param <C> the type of a claim, including the state that the backend needs
  */
 interface ClaimBackend<C extends ProcessWideClaim> {
 
-    /** Makes a claim with what this kind of backend has to know of it. */
+    /** Creates a claim with the state that this kind of backend needs. */
     C newClaim(LockName name, Claim first, LockOperation.WaitMode waitMode);
 
-    /** Sends what brings a claim to the backend, also once more if its place in the queue is gone. */
+    /** Sends a claim to the backend, or resends it if it has lost its place in the queue. */
     void sendAcquire(C claim);
 
-    /** Sends what an owner wants of its hold. */
+    /** Sends an owner's operation on its hold. */
     void send(LockOperation operation, C claim, long now);
 
-    /** Sends for an owner that a claim is to be gone. */
+    /** Sends the withdrawal of a claim on behalf of an owner. */
     void sendWithdraw(ClaimId owner, C claim);
 
-    /** Takes back what would bring a claim to the backend; false if the backend may have it, or get it later. */
+    /** Cancels the unsent acquire of a claim; returns false if the backend may have it, or may receive it later. */
     boolean takeBack(C claim);
 
     /** Whether the backend may have a claim, or get it later. */
     boolean mayBeThere(C claim);
 
-    /** Sees to it that the next answer decides about a claim whose time is up; false if none is due. */
+    /** Ensures that the next response decides a claim that has timed out; returns false if no response is due. */
     boolean isDecidedSoon(C claim);
 
-    /** A hold is lost: what its owner still wanted of it is not sent. */
+    /** Discards the unsent operations of a hold that was lost. */
     void sendNoMore(C claim);
 
     /** Withdraws what the backend may keep of a claim that has ended here. */
     void clear(C claim);
 
-    /**
-     * Takes back all that was to be sent for a session, which is over, and hands out what it was and for which claim.
-     */
+    /** Cancels all unsent operations of an ended session, and passes each to the consumer with its claim. */
     void takeBackAll(String session, BiConsumer<LockOperation, ClaimId> taken);
 
-    /** How many claims are in front of one at the backend, as far as is known. */
+    /** Returns the last known number of claims ahead of a claim at the backend. */
     int inFrontOf(C claim);
 
-    /** What else there is to know about the lock of a claim. */
+    /** Returns the details of a claim's lock. */
     LockDetails surroundings(C claim, long now);
 
     /** Whether others wait at the backend for the lock of a claim. */
     boolean isContended(C claim, long now);
 
-    /** Whether a kept grant may be all that is in the way of a claim. */
+    /** Whether a kept grant may be the only obstacle to a claim. */
     boolean mayBeKept(C claim);
 
-    /** Whether a claim has a place of its own, so that nobody in this process queues behind it. */
+    /** Whether a claim has its own place in the queue, which no other caller in this process shares. */
     default boolean standsAlone(Claim claim) {
         return !claim.together().isEmpty()
                 || claim.carriesWork()
                 || claim.origin().isKept();
     }
 
-    /** Why a claim does not go to the end of the queue if its place there is gone; null if it does. */
+    /** Returns why a claim that has lost its place in the queue must not queue again; null if it may. */
     default @Nullable LockException whyNotAgain(C claim) {
         return claim.asked.carriesWork()
                 ? new OutcomeUnknownException(

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The claims of a process: found as the backend knows them, as their owners know them, and by their lock. */
+/** The claims of a process, indexed by their id at the backend, by their owners, and by their lock. */
 final class ClaimIndex<C extends ProcessWideClaim> {
     /** On a store each lock has an index of its own, mostly with one claim. */
     private static final int FEW = 2;
@@ -23,7 +23,7 @@ final class ClaimIndex<C extends ProcessWideClaim> {
     private final Map<ClaimId, C> byOwner = new LinkedHashMap<>(FEW);
     private final Map<LockName, Set<C>> byLock = new LinkedHashMap<>(FEW);
 
-    /** Takes a new claim of its first owner. */
+    /** Adds a new claim for its first owner. */
     void add(C claim) {
         byPlace.put(claim.id, claim);
         byOwner.put(claim.owner.id(), claim);
@@ -36,12 +36,12 @@ final class ClaimIndex<C extends ProcessWideClaim> {
         byOwner.put(waiting.id(), claim);
     }
 
-    /** An owner wants nothing any more. */
+    /** Removes an owner from the index. */
     void disown(ClaimId owner) {
         byOwner.remove(owner);
     }
 
-    /** Ends a claim; those in its queue are left to be taken. */
+    /** Removes a claim; the caller must handle the owners in its local queue. */
     void remove(C claim) {
         byPlace.remove(claim.id, claim);
         byOwner.remove(claim.owner.id(), claim);
@@ -80,12 +80,12 @@ final class ClaimIndex<C extends ProcessWideClaim> {
         return false;
     }
 
-    /** The claims in the order in which they came; changes with them. The caller must not change it. */
+    /** Returns a live view of the claims, in order of arrival. The caller must not change it. */
     Collection<C> present() {
         return byPlace.values();
     }
 
-    /** The claims as they are now. */
+    /** Returns a snapshot of the claims. */
     List<C> all() {
         return byPlace.isEmpty() ? Collections.emptyList() : new ArrayList<>(byPlace.values());
     }

@@ -10,20 +10,20 @@ import io.locker.statemachine.Grant;
 import io.locker.statemachine.Reply;
 import io.locker.statemachine.Reply.Refusal;
 
-/** What became of a {@link LockOperation}, or of a hold. */
+/** The result of a {@link LockOperation}, or a later change to a hold. */
 public sealed interface ClaimUpdate {
 
     /**
-     * The claim it is about.
+     * Returns the id of the claim that this update concerns.
      *
      * @return the id of the operation
      */
     ClaimId id();
 
     /**
-     * Says whether a reply means that the backend did not do what was wanted, and that all else is as it was.
+     * Returns whether a reply means that the backend did not execute the operation and changed nothing.
      *
-     * @param reply what the backend said
+     * @param reply the backend's reply
      * @return whether it refused, or the lock is not free
      */
     static boolean isRefusal(Reply reply) {
@@ -33,11 +33,11 @@ public sealed interface ClaimUpdate {
     }
 
     /**
-     * Returns what is told about an operation that the backend did not carry out.
+     * Returns the update for an operation that the backend did not execute.
      *
      * @param id the operation
-     * @param reply what the backend said
-     * @return why not
+     * @param reply the backend's reply
+     * @return the update with the reason
      */
     static ClaimUpdate refused(ClaimId id, Reply reply) {
         if (reply instanceof Reply.Busy) {
@@ -58,12 +58,12 @@ public sealed interface ClaimUpdate {
     }
 
     /**
-     * The lock is held from now on.
+     * The lock was granted.
      *
      * @param id the claim
      * @param grant the grant, with its token
      * @param number the number that the claim drew; 0 if that is not known for certain
-     * @param lock what else there is to know about the lock
+     * @param lock further details of the lock
      */
     record Granted(ClaimId id, Grant grant, long number, LockDetails lock) implements ClaimUpdate {}
 
@@ -78,7 +78,7 @@ public sealed interface ClaimUpdate {
     record Queued(ClaimId id, long number, int position) implements ClaimUpdate {}
 
     /**
-     * The lock is not free, or not for the mode that was tried.
+     * The lock is not available in the requested mode.
      *
      * @param id the claim, which is gone if it was an acquire
      * @param mayBeKept whether a kept grant may be all that is in the way of an acquire
@@ -86,17 +86,17 @@ public sealed interface ClaimUpdate {
     record Busy(ClaimId id, boolean mayBeKept) implements ClaimUpdate {}
 
     /**
-     * The operation makes no sense or a limit is reached.
+     * The operation is invalid, or a limit was reached.
      *
      * @param id the claim, which is gone if it was an acquire
-     * @param refusal why
+     * @param refusal the reason
      */
     record Refused(ClaimId id, Reply.Refused refusal) implements ClaimUpdate {
         /**
-         * Nobody more may wait in this process.
+         * Returns the refusal for a claim that exceeds the limit on waiters in this process.
          *
          * @param id the claim
-         * @param limit how many may
+         * @param limit the maximum number of waiters
          * @return the refusal
          */
         public static Refused tooManyWait(ClaimId id, long limit) {
@@ -122,23 +122,23 @@ public sealed interface ClaimUpdate {
     record Released(ClaimId id, boolean found) implements ClaimUpdate {}
 
     /**
-     * The claim is gone. If it waited with work, no result was given before; a holder that had seen it may do the work
-     * all the same.
+     * The claim was withdrawn. If it carried work, it has received no result, but a holder that had already seen it may
+     * still do the work.
      *
      * @param id the claim
      */
     record Withdrawn(ClaimId id) implements ClaimUpdate {}
 
     /**
-     * A holder has done the work with which the claim waited. The claim is gone, and never holds the lock.
+     * A holder has done the work that the claim carried. The claim is gone, and never holds the lock.
      *
      * @param id the claim
-     * @param result what the work gave
+     * @param result the result of the work
      */
     record Settled(ClaimId id, String result) implements ClaimUpdate {}
 
     /**
-     * The hold has another mode.
+     * The mode of the hold has changed.
      *
      * @param id the claim
      * @param grant the grant, with its new mode and its token
@@ -157,11 +157,11 @@ public sealed interface ClaimUpdate {
         public static final String BY_FORCE = "The lock was broken by force.";
 
         /**
-         * The backend does not have the hold any more.
+         * Returns the update for a hold that the backend no longer has.
          *
          * @param id the claim
-         * @param reply what the backend says of it
-         * @return the loss, with what is known of it
+         * @param reply the backend's reply
+         * @return the loss, with the known details
          */
         public static Lost notFound(ClaimId id, Reply reply) {
             String detail = reply instanceof Reply.Broken broken
@@ -172,14 +172,14 @@ public sealed interface ClaimUpdate {
     }
 
     /**
-     * Somebody waits behind the hold.
+     * Another claim is waiting for the held lock.
      *
      * @param id the claim
      */
     record Contended(ClaimId id) implements ClaimUpdate {}
 
     /**
-     * A value is attached, results are handed over, or the holds are broken.
+     * A value was attached, results were delivered, or the holds were broken.
      *
      * @param id the operation
      * @param heldBack whether results were not handed over, because others may wait too; or whether a break found no
@@ -187,7 +187,7 @@ public sealed interface ClaimUpdate {
      */
     record Done(ClaimId id, boolean heldBack) implements ClaimUpdate {
         /**
-         * All of the operation is done.
+         * Creates the update for an operation that was executed in full.
          *
          * @param id the operation
          */

@@ -15,24 +15,24 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A record as the lock state machine understands it.
+ * A record, decoded into the states that the lock state machine uses.
  *
  * @param record the record
- * @param written the lock as the document has it: what counts. Not to be changed
- * @param coming the lock as the next write will make it: without the dead, with the inbox, at the store's present time.
- *     Grants that the document does not have are open. Not to be changed
+ * @param written the authoritative state, as stored in the document; must not be modified
+ * @param coming the state after the next write: without dead sessions, with the inbox applied, at the store's current
+ *     time. Grants that the document does not have are open. Must not be modified
  * @param hasDeadSessions whether the document has claims of sessions that are dead
  */
 public record DecodedRecord(LockRecord record, LockState written, LockState coming, boolean hasDeadSessions) {
 
     /**
-     * Reads a record.
+     * Decodes a record.
      *
      * @param name the lock
      * @param record its record
-     * @param dead sessions that are known to be dead; what they have is left out of what is coming
+     * @param dead the sessions known to be dead, whose claims are omitted from {@code coming}
      * @param limits the limits of one lock
-     * @return the record as the lock state machine understands it
+     * @return the decoded record
      * @throws io.locker.statemachine.UnreadableDataException if it was written by something else, or by a later version
      */
     public static DecodedRecord of(LockName name, LockRecord record, Set<String> dead, StateMachineLimits limits) {
@@ -75,19 +75,19 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
                 record, written, coming, !dead.isEmpty() && !Collections.disjoint(written.sessions(), dead));
     }
 
-    /** Whether the next write finds nothing to do but what it carries itself, as with a lock that nobody waits for. */
+    /** Whether the next write needs to apply only its own operations, as on a lock without waiters. */
     private static boolean isSettled(LockState written, LockRecord record, Set<String> dead) {
         long change = written.nextChange();
         boolean due = change != 0 && change <= record.now();
         return !due && dead.isEmpty() && record.inbox().isEmpty();
     }
 
-    /** What else there is to know about the lock as it is written. */
+    /** Returns the details of the lock as it is written. */
     LockDetails surroundings() {
         return LockDetails.of(written, record.now());
     }
 
-    /** Whether the next write has something to do that somebody waits for, or that would stay behind for ever. */
+    /** Whether a write is needed, because a waiter depends on it or stale data would otherwise remain forever. */
     boolean callsForWrite(int longestInbox) {
         return coming.hasOpenGrant()
                 || (coming.isIdle() && !record.isEmpty())

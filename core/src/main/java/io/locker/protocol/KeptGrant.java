@@ -10,15 +10,15 @@ import io.locker.api.FencingToken;
  */
 public final class KeptGrant {
 
-    /** The period ends when no hold has begun for so long. */
+    /** The time without a new hold after which the period ends. */
     public static final long IDLE = 100_000_000L;
 
     /** The longest period. It bounds the delay of a waiter whose wake-up was lost. */
     public static final long LONGEST = 1_000_000_000L;
 
-    /** How far the period has come. */
+    /** The state of the period. */
     public enum Phase {
-        /** It needs a grant: the first one, or one with new tokens. */
+        /** The period needs a grant: the first one, or one with new tokens. */
         WANTED,
         /** The next hold can begin. */
         UNUSED,
@@ -33,18 +33,18 @@ public final class KeptGrant {
     private long nextToken;
     private long takenAt;
 
-    /** Begins a period that has no grant yet. */
+    /** Creates a period that has no grant yet. */
     public KeptGrant(long now) {
         endsAt = now + LONGEST;
         takenAt = now;
     }
 
-    /** How far the period has come. */
+    /** Returns the state of the period. */
     public Phase phase() {
         return phase;
     }
 
-    /** Takes the token of a new grant; false if the period has ended meanwhile. */
+    /** Records the token of a new grant; returns false if the period has already ended. */
     public boolean granted(long token) {
         if (phase != Phase.WANTED) {
             return false;
@@ -54,7 +54,7 @@ public final class KeptGrant {
         return true;
     }
 
-    /** Begins a hold and returns its token; 0 if none can begin, as past the deadline of the session. */
+    /** Begins a hold and returns its token, or 0 if no hold can begin, for example after the session's deadline. */
     public long take(long now, long deadline) {
         if (phase != Phase.UNUSED || now - due() >= 0 || now - deadline >= 0) {
             return 0;
@@ -78,7 +78,7 @@ public final class KeptGrant {
         return last;
     }
 
-    /** When to end the period, unless a hold begins before. */
+    /** Returns when the period must end, unless a hold begins first. */
     public long due() {
         return takenAt + IDLE - endsAt < 0 ? takenAt + IDLE : endsAt;
     }

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Until when the holds linger that a process has released. If a store loses such a release, it is made again with the
- * time that is left.
+ * The times until which the holds that a process has released must linger. If a store loses such a release, the client
+ * repeats it with the remaining time.
  *
  * <p>It outlives the lock clients, which share it. Safe for use by several threads.
  */
@@ -18,7 +18,7 @@ public final class LingerDeadlines {
     private final Map<ClaimId, Long> deadlines = new HashMap<>();
     private int pruneAt = FEW;
 
-    /** Makes one that knows no release. */
+    /** Creates an empty set of deadlines. */
     public LingerDeadlines() {}
 
     void add(ClaimId claim, long lingerMicros, long now) {

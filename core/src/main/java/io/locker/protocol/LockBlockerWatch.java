@@ -8,7 +8,7 @@ import io.locker.statemachine.Reply;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What the claims of one lock client make it look for in the store: who is in their way, and when to look again. */
+/** Determines which sessions block the claims of one lock client, and when to poll the store. */
 final class LockBlockerWatch {
     private final StoreLockSettings.PollIntervals pace;
     private final ClaimIndex<StoreClaim> claims;
@@ -17,9 +17,9 @@ final class LockBlockerWatch {
     /**
      * Creates a watch over a changing set of claims.
      *
-     * @param pace how often to look
+     * @param pace the polling intervals
      * @param claims the claims
-     * @param sessions the own sessions that live
+     * @param sessions this client's live sessions
      */
     LockBlockerWatch(StoreLockSettings.PollIntervals pace, ClaimIndex<StoreClaim> claims, Set<String> sessions) {
         this.pace = pace;
@@ -27,7 +27,7 @@ final class LockBlockerWatch {
         this.sessions = sessions;
     }
 
-    /** Nothing here is at the store, as far as is known. */
+    /** Whether this client has no known claims in the store. */
     boolean isEmpty() {
         return claims.isEmpty();
     }
@@ -43,7 +43,7 @@ final class LockBlockerWatch {
         return claims.any(ProcessWideClaim::waits);
     }
 
-    /** Whether a ticket lies in the inbox, whose number the next write settles. */
+    /** Whether a ticket is in the inbox, so that the next write fixes its number. */
     boolean awaitsNumber(DecodedRecord decoded) {
         return decoded.coming().waiting() > 0
                 && claims.any(claim -> claim.awaitsNumber()
@@ -51,7 +51,7 @@ final class LockBlockerWatch {
                         && decoded.written().standing(claim.id) instanceof Reply.Unknown);
     }
 
-    /** The sessions that have something at the lock and are neither own nor known to be dead. */
+    /** Returns the sessions of other clients that have claims on the lock and are not known to be dead. */
     Set<String> others(DecodedRecord decoded, Set<String> dead) {
         Set<String> others = new TreeSet<>(decoded.coming().sessions());
         others.removeAll(sessions);
@@ -59,7 +59,7 @@ final class LockBlockerWatch {
         return others;
     }
 
-    /** The sessions in front of the first claim here that waits. */
+    /** Returns the sessions ahead of this client's first waiting claim. */
     Set<String> inTheWay(DecodedRecord decoded, Set<String> dead) {
         Set<String> inFront = new TreeSet<>();
         LockState coming = decoded.coming();
@@ -76,7 +76,7 @@ final class LockBlockerWatch {
         return inFront;
     }
 
-    /** In how many nanoseconds to look at the store without being woken. */
+    /** Returns the delay until the next poll, in nanoseconds. */
     long nextPollDelay(DecodedRecord decoded, boolean auditing) {
         long wait = auditing ? pace.waiting() : pace.holding();
         for (ProcessWideClaim claim : claims.present()) {

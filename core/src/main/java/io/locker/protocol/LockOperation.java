@@ -8,34 +8,41 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What somebody in this process wants of one lock. Each is answered by {@link ClaimUpdate} about the same claim. */
+/**
+ * An operation that a caller in this process requests on one lock. Its result is a {@link ClaimUpdate} for the same
+ * claim.
+ */
 public sealed interface LockOperation {
 
     /**
-     * The claim it is about.
+     * Returns the id of the claim that this operation concerns.
      *
      * @return its id
      */
     ClaimId id();
 
-    /** How a claim waits. */
+    /** The way in which a claim waits. */
     enum WaitMode {
-        /** Not at all: it is granted now, or not. */
+        /** The claim does not wait: it is granted immediately or not at all. */
         TRY,
         /**
-         * In the queue; an exclusive claim may wait behind another of this process, and be handed the lock inside it.
+         * The claim queues; an exclusive claim may wait behind another claim of this process, and receive the lock by a
+         * local hand-over.
          */
         QUEUE,
-        /** In the queue, and a store wakes the holder for it also if others wait already. For a claim with work. */
+        /**
+         * The claim queues, and a store wakes the holder even if other claims are already waiting. Used for claims that
+         * carry work.
+         */
         ANNOUNCED,
-        /** In the queue with a place of its own in the store. */
+        /** The claim queues with its own place in the backend. */
         TICKET
     }
 
     /**
-     * Have the lock. An exclusive claim that waits in the queue may carry work: a holder may do it, and the claim ends
-     * with {@link ClaimUpdate.Settled} and without the lock. Its work is done once at most: where it may have been seen
-     * and cannot be found any more, it is not sent again, and ends with a failure whose outcome is unknown.
+     * An operation that acquires the lock. An exclusive claim that waits in the queue may carry work: if a holder does
+     * that work, the claim ends with {@link ClaimUpdate.Settled} and without the lock. The work is done at most once: a
+     * claim that may have been seen and can no longer be found is not sent again, and fails with an unknown outcome.
      *
      * @param claim the claim, with an id never used before
      * @param waitMode how to wait
@@ -48,16 +55,15 @@ public sealed interface LockOperation {
     }
 
     /**
-     * Give up a claim. If it was granted meanwhile, it is released.
+     * An operation that withdraws a claim, or releases it if it has been granted in the meantime.
      *
      * @param id the claim
-     * @param unlessGranted whether the time of the claim is up, and its owner still takes what it was granted before
-     *     that could be known: a claim that has no answer yet gets one, and is then granted or gone
+     * @param unlessGranted whether the claim has timed out, but its owner still accepts a grant in the first response
      */
     record Withdraw(ClaimId id, boolean unlessGranted) implements LockOperation {
 
         /**
-         * To give up a claim in any case.
+         * Creates an unconditional withdrawal.
          *
          * @param id the claim
          */
@@ -67,7 +73,7 @@ public sealed interface LockOperation {
     }
 
     /**
-     * Release a hold.
+     * An operation that releases a hold.
      *
      * @param id the claim
      * @param lingerMicros how much longer the lock stays taken, in microseconds; 0 to free it now
@@ -75,7 +81,8 @@ public sealed interface LockOperation {
     record Release(ClaimId id, long lingerMicros) implements LockOperation {}
 
     /**
-     * Release one lock of those that a claim holds together; only where all locks have one order.
+     * An operation that releases one of the locks that a claim holds together; requires a backend that orders all
+     * locks.
      *
      * @param id the claim
      * @param lock the lock
@@ -83,17 +90,17 @@ public sealed interface LockOperation {
     record ReleaseOne(ClaimId id, LockName lock) implements LockOperation {}
 
     /**
-     * Change the mode of a hold.
+     * An operation that changes the mode of a hold.
      *
      * @param id the claim
-     * @param mode the mode to have; the present one ends a wait for another
-     * @param waitMode {@link WaitMode#TRY} to have it now or stay as it is, which ends a wait as well; else to wait for
-     *     it
+     * @param mode the requested mode; the current mode cancels a pending change
+     * @param waitMode {@link WaitMode#TRY} to change the mode immediately or not at all, which also cancels a pending
+     *     change; any other value to wait
      */
     record Convert(ClaimId id, LockMode mode, WaitMode waitMode) implements LockOperation {
 
         /**
-         * To wait for a mode.
+         * Creates an operation that waits for the given mode.
          *
          * @param id the claim
          * @param mode the mode to have
@@ -104,20 +111,20 @@ public sealed interface LockOperation {
     }
 
     /**
-     * Attach a value.
+     * An operation that attaches a value to the lock.
      *
      * @param id the claim that holds the lock
      * @param text the value
-     * @param keepMicros how long it is kept, in microseconds; 0 for as long as somebody holds the lock or awaits it
+     * @param keepMicros how long to keep the value, in microseconds; 0 for as long as the lock has a holder or a waiter
      */
     record Attach(ClaimId id, String text, long keepMicros) implements LockOperation {}
 
     /**
-     * Hand results to claims that wait with work, which a holder has done. Their wait ends with that; claims that do
-     * not wait any more are passed over.
+     * An operation that delivers results to waiting claims whose work a holder has done. Those claims stop waiting;
+     * claims that are no longer waiting are skipped.
      *
      * @param id the claim that holds the lock
-     * @param results what the work of each claim gave
+     * @param results the result of each claim's work
      * @param unlessOthersWait whether to hand over nothing if another claim may wait with work. Only a store can make
      *     sure that none does. {@link ClaimUpdate.Done#heldBack} tells what happened
      */
@@ -126,7 +133,7 @@ public sealed interface LockOperation {
          * Copies the results, in the order of the claims.
          *
          * @param id the claim that holds the lock
-         * @param results what the work of each claim gave
+         * @param results the result of each claim's work
          * @param unlessOthersWait as above
          */
         public Settle {
@@ -134,10 +141,10 @@ public sealed interface LockOperation {
         }
 
         /**
-         * To hand over the results in any case.
+         * Creates an operation that delivers the results unconditionally.
          *
          * @param id the claim that holds the lock
-         * @param results what the work of each claim gave
+         * @param results the result of each claim's work
          */
         public Settle(ClaimId id, Map<ClaimId, String> results) {
             this(id, results, false);
@@ -145,11 +152,11 @@ public sealed interface LockOperation {
     }
 
     /**
-     * Break all holds.
+     * An operation that breaks all holds.
      *
-     * @param id names this operation; no claim
-     * @param by who does it
-     * @param reason why
+     * @param id the id of this operation, which does not denote a claim
+     * @param by the client that breaks the lock
+     * @param reason the reason for the break
      * @param token the token that one of the grants must have; 0 for any
      */
     record BreakHolds(ClaimId id, String by, String reason, long token) implements LockOperation {

@@ -10,15 +10,13 @@ import io.locker.statemachine.OperationContext;
 import io.locker.statemachine.Reply;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One thing that a lock client has to get done at the store. It stays until the store has been seen to have done it.
- */
+/** An operation that a lock client must execute at the store. It stays pending until a record shows its effect. */
 final class PendingOperation {
-    /** What a record has to go through before an operation is done. */
+    /** The step that is required to complete an operation. */
     enum RequiredStep {
         /** Nothing: the record itself is the answer. */
         NOTHING,
-        /** A request in the inbox does, as long as it lets nobody in. */
+        /** A post to the inbox suffices, provided that it causes no grant. */
         POST,
         /** The document has to be written. */
         WRITE
@@ -27,8 +25,8 @@ final class PendingOperation {
     final LockOperation operation;
     final ClaimId at;
     /**
-     * The number of the last request that had been sent when the operation came up: what was seen by it is too old to
-     * answer.
+     * The number of the last request sent before this operation was submitted, whose response is too old to complete
+     * it.
      */
     final long lastRequestBefore;
 
@@ -36,27 +34,27 @@ final class PendingOperation {
     boolean sent;
     /** A request that carried it went out and its outcome is unknown. */
     boolean maybeDone;
-    /** The sessions in its way were found alive, or buried, after it came up. */
+    /** The blocking sessions were found alive, or were ended, after it was submitted. */
     boolean deadSessionsChecked;
-    /** The time of its claim is up: it does not wait any more. */
+    /** Its claim has timed out, and no longer waits. */
     boolean timeIsUp;
     /** A write that carried it was refused, because others wrote or posted at that moment. */
     boolean refused;
-    /** It was posted, and nobody knows whether that was taken: it may be seen later. */
+    /** It was posted with an unknown outcome, so it may appear later. */
     boolean maybePosted;
-    /** It withdraws a claim that waits with work: what others wrote before it decides whether that was done. */
+    /** It withdraws a claim that carries work, so earlier writes decide whether that work was done. */
     boolean isDecisive;
-    /** It only clears up, and waits for a moment for something else to go with. */
+    /** It only cleans up, and may wait briefly to share a request with another operation. */
     boolean mayWait;
-    /** The number that its claim drew in the writes that may have let it in; 0 if there is none, or they differ. */
+    /** The number that its claim drew in the writes that may have admitted it; 0 if there is none, or they differ. */
     private long number;
 
     private boolean mayHaveDrawn;
 
     /**
-     * Makes an operation.
+     * Creates a pending operation.
      *
-     * @param operation what for; its id is that of the operation
+     * @param operation the operation, which also supplies the id
      * @param at the claim that the store knows
      * @param born the number of the last request
      */
@@ -88,7 +86,7 @@ final class PendingOperation {
                 && !refused;
     }
 
-    /** Whether it only sees to it that a hold keeps its mode. */
+    /** Whether it only ensures that a hold keeps its mode. */
     boolean keepsModeOf(@Nullable ProcessWideClaim claim) {
         return claim != null
                 && claim.mayUpgrade()
@@ -112,15 +110,13 @@ final class PendingOperation {
                 && acquire.waitMode() == LockOperation.WaitMode.TICKET;
     }
 
-    /** A write that nobody answered may have let its claim in, with this number. */
+    /** Records that a write with an unknown outcome may have admitted its claim with this number. */
     void mayHaveDrawn(long drawn) {
         number = mayHaveDrawn && number != drawn ? 0 : drawn;
         mayHaveDrawn = true;
     }
 
-    /**
-     * Returns the number that its claim drew, given what the lock state machine answered at last; 0 if it is not known.
-     */
+    /** Returns the number that its claim drew, given the state machine's last reply; 0 if it is unknown. */
     long number(Reply reply) {
         if (reply instanceof Reply.Queued queued) {
             return refused && draws() ? 0 : queued.number(); // what was posted may still change places
@@ -128,7 +124,7 @@ final class PendingOperation {
         return reply instanceof Reply.Granted granted && granted.number() != 0 ? granted.number() : number;
     }
 
-    /** Applies it to a lock that grew out of a record. */
+    /** Applies it to a lock state that was derived from a record. */
     Reply apply(LockState state, OperationContext context, long now) {
         if (operation instanceof LockOperation.Acquire acquire) {
             Claim claim = acquire.claim();
@@ -164,7 +160,7 @@ final class PendingOperation {
         return held ? Reply.DONE : Reply.UNKNOWN;
     }
 
-    /** What the record has to go through, given how the claim stands before and what {@link #apply} answered. */
+    /** Returns the required step, given the claim's previous status and the reply of {@link #apply}. */
     RequiredStep need(LockState before, Reply reply) {
         boolean waits = before.upgrading().filter(at::equals).isPresent();
         if (reply instanceof Reply.Busy) {
@@ -197,8 +193,8 @@ final class PendingOperation {
     }
 
     /**
-     * A ticket is told its number, which only a document settles. If many come at once, few of their writes are taken;
-     * so who was refused posts, and one write then settles the numbers of all.
+     * A ticket needs its number, which only a written document fixes. If many tickets arrive at once, few of their
+     * writes succeed; so a client whose write was refused posts instead, and one write then fixes all their numbers.
      */
     private RequiredStep needOfAcquire(Reply standing, Reply reply) {
         if (!(standing instanceof Reply.Unknown)) {
@@ -217,7 +213,7 @@ final class PendingOperation {
         return there && !waits ? RequiredStep.NOTHING : RequiredStep.WRITE;
     }
 
-    /** The request to post for it, where a post does. */
+    /** Returns the request to post, if a post suffices. */
     InboxRequest request() {
         if (operation instanceof LockOperation.Acquire acquire) {
             return InboxRequest.claim(acquire.claim());

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** What a lock client has to get done at the store, in the order in which it came up. */
+/** The operations that a lock client must execute at the store, in order of submission. */
 final class PendingOperations {
     private final List<PendingOperation> open = new ArrayList<>(2);
-    /** The number of the last ask. */
+    /** The number of the last request. */
     private long asks;
 
     private boolean asking;
@@ -32,22 +32,22 @@ final class PendingOperations {
         asking = false;
     }
 
-    /** Whether the store is about to say something. */
+    /** Whether a request is in flight. */
     boolean isAsking() {
         return asking;
     }
 
-    /** Whether something is there that may wait for the next request. */
+    /** Whether any operation may wait for the next request. */
     boolean anyMayWait() {
         return any(pending -> pending.mayWait);
     }
 
-    /** Whether something is there that must not wait. */
+    /** Whether any operation must be sent without delay. */
     boolean anyIsUrgent() {
         return any(pending -> !pending.mayWait);
     }
 
-    /** Nothing more will come that they could go with. */
+    /** Stops delaying operations, because no further request will follow that they could share. */
     void stopDelaying() {
         open.forEach(pending -> pending.mayWait = false);
     }
@@ -64,7 +64,7 @@ final class PendingOperations {
         open.removeIf(what);
     }
 
-    /** The operations as they are now. */
+    /** Returns a snapshot of the operations. */
     List<PendingOperation> all() {
         return new ArrayList<>(open);
     }
@@ -82,7 +82,7 @@ final class PendingOperations {
         return false;
     }
 
-    /** Whether one is about a claim. */
+    /** Whether any operation concerns the given claim. */
     boolean concern(ClaimId at) {
         return any(pending -> pending.at.equals(at));
     }

@@ -55,12 +55,12 @@ final class PlannedWrite {
             this.need = need;
         }
 
-        /** Whether it lets a claim in that has no place in the order yet. */
+        /** Whether it admits a claim that has no place in the order yet. */
         private boolean isNewcomer() {
             return pending.acquires() && need != RequiredStep.NOTHING;
         }
 
-        /** Whether it is of use to somebody who is no newcomer. */
+        /** Whether it benefits a claim that is not a newcomer. */
         private boolean servesOthers() {
             return !pending.acquires() && !pending.mayWait && need != RequiredStep.NOTHING;
         }
@@ -80,7 +80,7 @@ final class PlannedWrite {
         }
     }
 
-    /** Plans a write. Least times and the lives of values count from {@code storeTime}, in microseconds. */
+    /** Plans a write. Minimum hold times and lifetimes of values count from {@code storeTime}, in microseconds. */
     PlannedWrite(
             DecodedRecord decoded,
             List<PendingOperation> pendingOperations,
@@ -147,9 +147,9 @@ final class PlannedWrite {
     }
 
     /**
-     * A claim without a place in the order comes after whoever lies in the inbox, also unseen. So a write that carries
-     * one would have to be refused while others arrive. Those who only queue are posted later, and what others wait for
-     * never goes together with a newcomer.
+     * A claim without a place in the order comes after all claims in the inbox, including unseen ones. So a write that
+     * carries such a claim would be refused while others keep arriving. Newcomers that only queue are posted later, and
+     * a change that other claims wait for never shares a write with a newcomer.
      */
     private void leaveNewcomersOut() {
         boolean servesOthers = any(PlannedOperation::servesOthers);
@@ -173,8 +173,8 @@ final class PlannedWrite {
     }
 
     /**
-     * The operations that are answered once the record went through this much. A post answers what was posted; a write
-     * answers all, because the record it changed was then the present one.
+     * Returns the operations that the given step completes. A post completes the posted operations; a write completes
+     * all of them, because the record that it changed was current.
      */
     List<PlannedOperation> answered(RequiredStep done) {
         if (done == RequiredStep.WRITE && !any(step -> step.leftOut || step.needsExpiryCheck())) {
@@ -190,7 +190,7 @@ final class PlannedWrite {
         return answered;
     }
 
-    /** Whether a try would be refused although those in its way may be dead. */
+    /** Whether a try would be refused although the blocking sessions may be dead. */
     boolean needsDeadSessionCheck() {
         return any(PlannedOperation::needsExpiryCheck);
     }
@@ -205,17 +205,19 @@ final class PlannedWrite {
         steps.stream().filter(step -> !step.leftOut).forEach(step -> step.pending.refused = true);
     }
 
-    /** The answer is there, whatever it is. */
+    /** Records that a response has arrived, whatever its content. */
     void markAnswered() {
         steps.forEach(step -> step.pending.sent = false);
     }
 
-    /** What the operations need together: a post does only if it lets nobody in and leaves somebody to fold it. */
+    /**
+     * Returns the step that all operations need. A post suffices only if it grants nothing and a client will apply it.
+     */
     RequiredStep need() {
         return need;
     }
 
-    /** The write that makes the lock as drafted, and wakes whom it concerns. */
+    /** Returns the swap that writes the planned state, and wakes the affected sessions. */
     Swap swap(Set<String> own) {
         dropExcessWork();
         document = state.isIdle() ? null : LockDocumentCodec.encode(packed());
@@ -259,8 +261,8 @@ final class PlannedWrite {
     }
 
     /**
-     * The write takes all that is known of the inbox. That must be all there is if the write lets in a claim that has
-     * no place in the order, or drops a value or hands over results because it believes that nobody else waits.
+     * The write takes all known inbox entries. The inbox must contain no others if the write admits a claim that has no
+     * place in the order, or drops a value or delivers results on the assumption that no other claim is waiting.
      */
     private Taken taken() {
         List<InboxEntry> inbox = decoded.record().inbox();
@@ -272,7 +274,7 @@ final class PlannedWrite {
         return new Taken(ids, mustBeAll);
     }
 
-    /** Whether a value goes that is to stay for as long as somebody holds or awaits the lock. */
+    /** Whether the write drops a value that must stay for as long as the lock has a holder or a waiter. */
     private boolean dropsValue() {
         return state.grants().isEmpty()
                 && state.attached().isEmpty()
@@ -282,7 +284,7 @@ final class PlannedWrite {
                         .isPresent();
     }
 
-    /** Who gets the lock, and who has something else to be told. */
+    /** Returns the sessions that receive the lock or have another event. */
     private Set<String> sessionsToWake(Set<String> own) {
         if (state.isIdle()) {
             return Set.of();
@@ -302,7 +304,7 @@ final class PlannedWrite {
         return wake.isEmpty() ? Set.of() : Set.copyOf(wake);
     }
 
-    /** The requests of the operations that a post does for. */
+    /** Returns the requests of the operations for which a post suffices. */
     List<String> requests() {
         List<String> requests = new ArrayList<>();
         for (PlannedOperation step : steps) {
@@ -313,7 +315,7 @@ final class PlannedWrite {
         return requests;
     }
 
-    /** Whom a post should tell that somebody waits: the holders, if nobody waited before or a claim is announced. */
+    /** Returns the holders' sessions if the queue was empty or a claim is announced, so that a post wakes them. */
     Set<String> holdersToWake(Set<String> own) {
         Set<String> wake = new TreeSet<>();
         boolean isFirst = decoded.coming().waiting() == 0;

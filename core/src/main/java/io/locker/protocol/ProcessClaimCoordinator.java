@@ -289,7 +289,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
         }
     }
 
-    /** Forgets a pending change of mode that will not happen. */
+    /** Discards a pending change of mode that will not happen. */
     protected static void convertsNoMore(ProcessWideClaim claim, LockOperation operation) {
         if (operation.equals(claim.converting)) {
             claim.converting = null;

@@ -12,23 +12,22 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One claim of this process in the backend, and the queue of those in this process that will be handed the lock under
- * the same claim.
+ * One claim of this process in the backend, and the local queue of callers that will receive the lock under that claim.
  *
  * <p>The backend knows the claim by its id for as long as it lasts. Inside the process it belongs to an owner, and
  * passes to the next in its queue with a token greater by one. A subclass adds what only one kind of backend has to
  * know.
  */
 public abstract class ProcessWideClaim {
-    /** How far a claim has come. */
+    /** The state of a claim. */
     public enum Phase {
-        /** It is on its way to the backend, or has to go there again. */
+        /** The claim is being sent to the backend, or must be sent again. */
         WANTED,
-        /** The backend has it in the queue. */
+        /** The claim is in the backend's queue. */
         WAITING,
-        /** It holds the lock. */
+        /** The claim holds the lock. */
         HELD,
-        /** It is on its way out. */
+        /** The claim is being released or withdrawn. */
         LEAVING
     }
 
@@ -48,22 +47,22 @@ public abstract class ProcessWideClaim {
     long grantedAt;
     /** The change of mode that its owner waits for. */
     LockOperation.@Nullable Convert converting;
-    /** How many claims are in front of it, as was told last; -1 before that. */
+    /** The last reported number of claims ahead of it; -1 before the first report. */
     int position = -1;
     /** The number that it drew; 0 if that is not known for certain. */
     long number;
-    /** The time of its owner is up: it goes with the next answer, unless that grants it. */
+    /** Its owner has timed out, so it is withdrawn after the next response, unless that response grants it. */
     boolean timeIsUp;
     /** Others wait behind it. */
     private boolean contended;
-    /** How many of those who were in its queue when others began to wait are left; counts only while contended. */
+    /** The remaining hand-overs to callers that were queued when contention began; valid only while contended. */
     private int quota;
     /** How many hand-overs are left in all; counts only while contended. */
     private int most;
-    /** Until when those who joined the queue later are served as well; counts only while contended. */
+    /** The time until which callers that queued later are also served; valid only while contended. */
     private long servesUntil;
 
-    /** Makes a claim that is on its way, for whoever comes first. */
+    /** Creates an unsent claim for its first owner. */
     protected ProcessWideClaim(LockName name, Claim owner, LockOperation.WaitMode waitMode) {
         this.name = name;
         this.id = owner.id();
@@ -72,69 +71,69 @@ public abstract class ProcessWideClaim {
         this.waitMode = waitMode;
     }
 
-    /** The lock; the first one, if the claim is for several. */
+    /** Returns the name of the lock, or of the first lock if the claim covers several. */
     public final LockName name() {
         return name;
     }
 
-    /** By which id the backend knows it: that of its first owner. */
+    /** Returns the id of the claim at the backend, which is that of its first owner. */
     public final ClaimId id() {
         return id;
     }
 
-    /** What the backend was asked for: the claim of its first owner. */
+    /** Returns the claim as it was sent to the backend, which is that of its first owner. */
     public final Claim asked() {
         return asked;
     }
 
-    /** How it waits. */
+    /** Returns how the claim waits. */
     public final LockOperation.WaitMode waitMode() {
         return waitMode;
     }
 
-    /** To whom it belongs now. */
+    /** Returns the id of the current owner. */
     public final ClaimId owner() {
         return owner.id();
     }
 
-    /** How far it has come. */
+    /** Returns the state of the claim. */
     public final Phase phase() {
         return phase;
     }
 
-    /** Takes its place in the queue, as the backend has told it. */
+    /** Records the place in the queue that the backend has reported. */
     public final void waits(int inFront, long drawn) {
         phase = Phase.WAITING;
         position = inFront;
         number = drawn;
     }
 
-    /** Others in front of it have come or gone. */
+    /** Updates the number of claims ahead of this claim. */
     public final void moveTo(int inFront) {
         position = inFront;
     }
 
-    /** How many claims are in front of it, as was told last. */
+    /** Returns the last reported number of claims ahead of this claim. */
     public final int inFront() {
         return Math.max(0, position);
     }
 
-    /** When its grant was seen. */
+    /** Returns the time at which the client received the grant. */
     public final long grantedAt() {
         return grantedAt;
     }
 
-    /** The grant with the token of its present owner; only while it is held. */
+    /** Returns the grant with the token of the current owner; valid only while the claim holds the lock. */
     public final Grant held() {
         return Objects.requireNonNull(grant);
     }
 
-    /** Takes another mode; a weaker one keeps the token that hand-overs have raised. */
+    /** Records a change of mode; a downgrade keeps the token that hand-overs have raised. */
     public final void convert(Grant converted) {
         grant = converted.withTokenAtLeast(held().token());
     }
 
-    /** It as fields for a message. */
+    /** Returns this claim as {@code key=value} fields for a message. */
     public final String fields() {
         return "name=" + name.value() + " claim=" + id;
     }
@@ -149,7 +148,7 @@ public abstract class ProcessWideClaim {
         return phase == Phase.WAITING || (phase == Phase.HELD && converting != null);
     }
 
-    /** Whether a claim that waits in the queue wants the same, and may stand in the queue of this one. */
+    /** Whether another claim requests the same, and may join the local queue of this claim. */
     final boolean mayBeJoinedBy(Claim claim) {
         return waitMode == LockOperation.WaitMode.QUEUE
                 && phase != Phase.LEAVING
@@ -159,7 +158,7 @@ public abstract class ProcessWideClaim {
                 && id.session().equals(claim.id().session());
     }
 
-    /** How many in its queue are in front of one of them. */
+    /** Returns the number of callers ahead of the given one in the local queue. */
     final int inFrontOf(ClaimId claim) {
         int before = 0;
         for (Claim waiting : localQueue) {
@@ -171,7 +170,9 @@ public abstract class ProcessWideClaim {
         return before;
     }
 
-    /** Whether the lock may go to the next in its queue: there is one, and others have not waited for too long. */
+    /**
+     * Whether the local queue has a next caller, and other processes have not waited too long for a hand-over to it.
+     */
     final boolean mayBeHandedOver(long now) {
         return !localQueue.isEmpty()
                 && new FencingToken(held().token()).next().isPresent()
@@ -188,7 +189,8 @@ public abstract class ProcessWideClaim {
     }
 
     /**
-     * Others wait: those in its queue now get their turn first, later ones only for a moment. False if that was known.
+     * Records that other processes are waiting: callers already in the local queue go first, later ones only for a
+     * short time. Returns false if the claim was already contended.
      */
     final boolean becomeContended(StoreLockSettings.HandOverLimits bounds, long now) {
         if (contended) {

@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://doi.org/10.1145/74850.74870">Gray and Cheriton, Leases, SOSP 1989</a>
  */
 public final class SessionLifecycle {
-    /** How far a session has come. */
+    /** The state of a session. */
     public enum Phase {
-        /** Not recorded yet. */
+        /** The backend has not recorded the session yet. */
         NEW,
-        /** Recorded, and alive as far as is known here. */
+        /** The session is recorded, and has not been found to be lost. */
         ALIVE,
-        /** Over, against its owner's will. */
+        /** The session ended without being closed by its owner. */
         LOST,
-        /** Over, as its owner wanted. */
+        /** The session was closed by its owner. */
         CLOSED
     }
 
@@ -65,7 +65,7 @@ public final class SessionLifecycle {
     private Loss.Reason lostBy = Loss.Reason.EXPIRED;
 
     /**
-     * Makes a session that is not recorded yet.
+     * Creates a session that the backend has not recorded yet.
      *
      * @param session what to record; an id never used before
      * @param requestTimeout the maximum time for one request
@@ -84,7 +84,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Returns by how much a lease is shortened on the side of the holder.
+     * Returns the safety margin that the holder subtracts from a lease.
      *
      * @param lease the lease
      * @return the margin in nanoseconds: a fiftieth of the lease, and at least 10 ms
@@ -94,7 +94,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Returns the session.
+     * Returns the id of the session.
      *
      * @return its id
      */
@@ -103,7 +103,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Returns how far it has come, as of the last call.
+     * Returns the state of the session, as of the last call.
      *
      * @return the phase
      */
@@ -112,7 +112,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Returns why it was lost.
+     * Returns why the session was lost.
      *
      * @return the reason; without meaning unless lost
      */
@@ -121,7 +121,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Returns until when the store cannot have given the session's locks to others.
+     * Returns the time before which the backend cannot have granted the session's locks to other clients.
      *
      * @return the time; in the past unless alive
      */
@@ -130,7 +130,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Says what to ask the store now, and notices that the deadline has passed.
+     * Checks the deadline, and returns the next request to send.
      *
      * @param now the time
      * @return what to send; null if an answer is awaited or it is too early
@@ -161,8 +161,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Notices that the deadline has passed: the session is lost then. A process that did not even look for long stood
-     * still.
+     * Marks the session as lost if its deadline has passed. A long gap between calls means that the process was paused.
      *
      * @param now the time
      */
@@ -174,7 +173,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * The backend says, without having been asked, that the session is over.
+     * Handles the backend's unsolicited report that the session has ended.
      *
      * @param now the time
      */
@@ -198,7 +197,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Takes the answer to what {@link #next} said.
+     * Handles the response to the request that {@link #next} returned.
      *
      * @param response the answer
      * @param now the time
@@ -231,7 +230,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Ends the session: it is closed at the store as soon as it can be.
+     * Ends the session, and closes it at the backend as soon as possible.
      *
      * @param now the time
      */
@@ -246,7 +245,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Says when to call {@link #next} again if nothing happens until then.
+     * Returns when to call {@link #next} again if nothing else happens.
      *
      * @param now the time
      * @return the time; far in the future if there is nothing left to do
@@ -256,7 +255,7 @@ public final class SessionLifecycle {
             return now + Long.MAX_VALUE / 4;
         }
         if (phase == Phase.ALIVE) {
-            // Also while an answer is awaited there is a look now and then, to know a process that stands still.
+            // Check periodically even while a response is pending, to detect a paused process.
             long at = inFlight != null ? lookedAt + lease / 4 : nextAt;
             return at - deadline > 0 ? deadline : at;
         }
@@ -264,7 +263,7 @@ public final class SessionLifecycle {
     }
 
     /**
-     * Says whether the store knows that the session is over, or will find out by itself.
+     * Returns whether the backend has ended the session, or will end it without a further request.
      *
      * @return whether nothing is left to do
      */

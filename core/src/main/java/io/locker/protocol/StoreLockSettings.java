@@ -3,38 +3,38 @@ package io.locker.protocol;
 import io.locker.statemachine.StateMachineLimits;
 
 /**
- * The figures that a lock client works by. Times are in nanoseconds.
+ * The settings of a {@link StoreLockClient}. Times are in nanoseconds.
  *
  * @param limits the limits of one lock
- * @param handOvers how far a process hands the lock on inside itself while others wait in the store
- * @param longestInbox how many requests may lie in an inbox before whoever sees them folds them
- * @param maxFailures how many failures in a row an acquire that has no place in the queue yet lives through
- * @param pace how often to look
+ * @param handOvers the limits on local hand-overs while other processes are waiting
+ * @param longestInbox how many requests an inbox may contain before a client that sees them applies them
+ * @param maxFailures how many consecutive failures an acquire tolerates before it has a place in the queue
+ * @param pace the polling intervals
  */
 public record StoreLockSettings(
         StateMachineLimits limits, HandOverLimits handOvers, int longestInbox, int maxFailures, PollIntervals pace) {
 
     /**
-     * How far a process hands the lock on inside itself, which costs no request, once it knows that others wait in the
-     * store. Those who are in its queue then go first; those who join later do so only for a moment. The moment bounds
-     * what that costs the others where work under the lock is long. It pays where work is so short that a hand-over
-     * through the store takes longer.
+     * The limits on hand-overs within a process, which need no request, once other processes are known to be waiting.
+     * Callers that are already in the local queue go first; callers that join later do so only for a short time. That
+     * time bounds the delay for other processes if holds are long, and pays off if holds are shorter than a hand-over
+     * through the store.
      *
-     * @param queued how many of those who are in its queue then, at most
-     * @param most how many in all
-     * @param moment for how long those who join later as well, in nanoseconds
+     * @param queued the maximum number of hand-overs to callers that were already queued
+     * @param most the maximum number of hand-overs in total
+     * @param moment how long callers that join later are also served, in nanoseconds
      */
     public record HandOverLimits(int queued, int most, long moment) {
-        /** What holds unless other figures are set. */
+        /** The default limits. */
         public static final HandOverLimits DEFAULT = new HandOverLimits(16, 64, 5_000_000L);
     }
 
     /**
-     * How often a lock client looks at the store without being woken. Times are in nanoseconds.
+     * The intervals at which a lock client polls the store. Times are in nanoseconds.
      *
-     * @param waiting between two looks of one who waits
-     * @param holding between two looks of one who holds, in case the word that the hold was broken got lost
-     * @param audit for how long after an unknown outcome to look for what a late request may have left behind
+     * @param waiting the interval for a waiter
+     * @param holding the interval for a holder, in case the wake-up for a broken hold was lost
+     * @param audit how long to poll after an unknown outcome, for claims that a late request may have left behind
      * @param keep for how long to remember a non-empty record that no caller needs any more
      */
     public record PollIntervals(long waiting, long holding, long audit, long keep) {}
@@ -45,11 +45,11 @@ public record StoreLockSettings(
     }
 
     /**
-     * Returns the figures for a store.
+     * Returns the default settings for a store.
      *
-     * @param lookAgainNanos how often a waiter looks
+     * @param lookAgainNanos the polling interval of a waiter
      * @param limits the limits of one lock
-     * @return the figures
+     * @return the settings
      */
     public static StoreLockSettings of(long lookAgainNanos, StateMachineLimits limits) {
         PollIntervals pace = new PollIntervals(lookAgainNanos, 30_000_000_000L, 30_000_000_000L, 1_000_000_000L);
@@ -57,10 +57,9 @@ public record StoreLockSettings(
     }
 
     /**
-     * Returns the figures for a store that wakes nobody: who holds can only find out by looking that the hold was
-     * broken.
+     * Returns a copy for a store without wake-ups, where a holder can detect a broken hold only by polling.
      *
-     * @return figures with more frequent looks
+     * @return settings with more frequent polls
      */
     public StoreLockSettings withoutWakeUps() {
         return new StoreLockSettings(

@@ -8,14 +8,14 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Those who wait, first come first served. Joining, leaving and being next take constant time, and how many are in
- * front of one is found without looking at all of them. Takes no space while nobody waits.
+ * A first-in, first-out queue of waiters. Adding, removing and finding the head take constant time, and a waiter's
+ * position is found without scanning the queue. An empty queue takes no space.
  *
- * @param <K> names one who waits
- * @param <W> one who waits
+ * @param <K> the type of a waiter's key
+ * @param <W> the type of a waiter
  */
 public final class WaitQueue<K, W> {
-    /** In a queue that was never longer, looking at each takes less than keeping count. */
+    /** In a queue that was never longer than this, scanning is cheaper than maintaining counts. */
     private static final int SHORT = 64;
 
     private final ToLongFunction<W> number;
@@ -23,18 +23,18 @@ public final class WaitQueue<K, W> {
     private @Nullable PositionIndex numbers;
 
     /**
-     * Makes an empty queue.
+     * Creates an empty queue.
      *
-     * @param number the number that one who waits drew; greater than that of everybody in front
+     * @param number returns a waiter's number, which must exceed those of all waiters ahead of it
      */
     public WaitQueue(ToLongFunction<W> number) {
         this.number = number;
     }
 
     /**
-     * Makes a queue that is equal to another one and changes on its own.
+     * Creates an independent copy of a queue.
      *
-     * @param other the other one
+     * @param other the queue to copy
      */
     public WaitQueue(WaitQueue<K, W> other) {
         this(other.number);
@@ -44,10 +44,10 @@ public final class WaitQueue<K, W> {
     }
 
     /**
-     * Puts one at the end.
+     * Adds a waiter at the end of the queue.
      *
-     * @param key names him, and nobody else here
-     * @param waiter who waits
+     * @param key the waiter's key, which must be unique in this queue
+     * @param waiter the waiter
      */
     public void add(K key, W waiter) {
         if (waiting.isEmpty()) {
@@ -64,10 +64,10 @@ public final class WaitQueue<K, W> {
     }
 
     /**
-     * Takes one away, wherever he stands.
+     * Removes a waiter from any position in the queue.
      *
-     * @param key names him
-     * @return whether he was here
+     * @param key the waiter's key
+     * @return whether the waiter was in the queue
      */
     public boolean remove(K key) {
         W waiter = waiting.isEmpty() ? null : waiting.remove(key);
@@ -81,17 +81,17 @@ public final class WaitQueue<K, W> {
     }
 
     /**
-     * Finds one.
+     * Returns the waiter with the given key.
      *
-     * @param key names him
-     * @return who waits; null if he is not here
+     * @param key the waiter's key
+     * @return the waiter; null if it is not in the queue
      */
     public @Nullable W get(K key) {
         return waiting.get(key);
     }
 
     /**
-     * Says whether nobody waits.
+     * Returns whether the queue is empty.
      *
      * @return true if the queue is empty
      */
@@ -100,7 +100,7 @@ public final class WaitQueue<K, W> {
     }
 
     /**
-     * Says how many wait.
+     * Returns the number of waiters.
      *
      * @return the length of the queue
      */
@@ -109,28 +109,28 @@ public final class WaitQueue<K, W> {
     }
 
     /**
-     * Returns who is next.
+     * Returns the first waiter.
      *
-     * @return the first; null if nobody waits
+     * @return the waiter; null if the queue is empty
      */
     public @Nullable W head() {
         return waiting.isEmpty() ? null : waiting.values().iterator().next();
     }
 
     /**
-     * Returns all who wait.
+     * Returns all waiters.
      *
-     * @return them as they are and change, in order
+     * @return a live view, in queue order
      */
     public Collection<W> all() {
         return waiting.isEmpty() ? Collections.emptyList() : Collections.unmodifiableCollection(waiting.values());
     }
 
     /**
-     * Says how many are in front of one who is here.
+     * Returns the number of waiters ahead of the given one.
      *
-     * @param waiter who waits
-     * @return how many were here before him and still are
+     * @param waiter a waiter in this queue
+     * @return the number of earlier waiters that are still in the queue
      */
     public int inFrontOf(W waiter) {
         long own = number.applyAsLong(waiter);

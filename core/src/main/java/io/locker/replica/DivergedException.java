@@ -1,14 +1,14 @@
 package io.locker.replica;
 
 /**
- * The table of this participant is not that of the others. Everything that it says may be wrong; it takes no part any
- * more.
+ * Thrown when a participant's lock table differs from that of the other participants. The table cannot be trusted, so
+ * the participant stops.
  */
 public final class DivergedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Makes the exception.
+     * Creates the exception.
      *
      * @param message what differs, with both values
      */

@@ -5,30 +5,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One entry of a log: what one participant had to say at one time.
+ * One entry of a log: the commands that one participant appended together.
  *
  * @param writer the participant
- * @param number which of its entries; an entry that is appended again keeps its commands and has a greater number
+ * @param number the participant's sequence number; an entry that is appended again keeps its commands and has a greater
+ *     number
  * @param commands what is to be applied, in order
  * @param mark whether a snapshot is to be taken here
- * @param digest what the table amounts to at an earlier mark
+ * @param digest the digest of the table at an earlier mark
  */
 public record LogEntry(String writer, long number, List<Command> commands, boolean mark, Optional<Digest> digest) {
     /**
      * Copies the list.
      *
      * @param writer the participant
-     * @param number which of its entries
+     * @param number the participant's sequence number
      * @param commands what is to be applied
      * @param mark whether a snapshot is to be taken here
-     * @param digest what the table amounts to at an earlier mark
+     * @param digest the digest of the table at an earlier mark
      */
     public LogEntry {
         commands = List.copyOf(commands);
     }
 
     /**
-     * What a table amounts to at a mark.
+     * The digest of a lock table at a mark.
      *
      * @param index the index of the mark
      * @param hash a hash of the whole table

@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The text of one entry of a log, line by line. The first line has the version, who wrote it and which of its entries
- * it is.
+ * Encodes and decodes log entries as lines of text. The first line has the version, the writer and the writer's
+ * sequence number.
  *
  * <pre>
  * locker-log 1 web-1-9k2 812
@@ -35,7 +35,7 @@ public final class LogEntryCodec {
     private LogEntryCodec() {}
 
     /**
-     * Writes an entry.
+     * Encodes an entry.
      *
      * @param entry the entry
      * @return its text
@@ -56,10 +56,10 @@ public final class LogEntryCodec {
     }
 
     /**
-     * Writes the first line of an entry.
+     * Encodes the first line of an entry.
      *
      * @param writer the participant
-     * @param number which of its entries
+     * @param number the participant's sequence number
      * @return the line, without its end
      */
     public static String head(String writer, long number) {
@@ -68,7 +68,7 @@ public final class LogEntryCodec {
     }
 
     /**
-     * Writes one command.
+     * Encodes one command.
      *
      * @param command the command
      * @return the line that {@link #encode} would write for it, without its end
@@ -78,7 +78,7 @@ public final class LogEntryCodec {
     }
 
     /**
-     * Reads an entry.
+     * Decodes an entry.
      *
      * @param text its text
      * @return the entry

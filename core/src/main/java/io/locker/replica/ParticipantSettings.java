@@ -4,12 +4,12 @@ import io.locker.protocol.StoreLockSettings.HandOverLimits;
 import io.locker.statemachine.StateMachineLimits;
 
 /**
- * The figures that a participant works by. Times are in nanoseconds.
+ * The settings of a participant. Times are in nanoseconds.
  *
  * @param writer names the participant in its entries; an id never used before
  * @param limits how much the table may take; equal for all participants
  * @param snapshotEvery how many entries lie between two snapshots; a long one counts as several
- * @param slot how long the next in rank waits for whoever is to append an expiry, a tick or a mark
+ * @param slot how long the next participant in rank waits for another to append an expiry, a tick or a mark
  * @param pace how requests are sent
  */
 public record ParticipantSettings(
@@ -18,20 +18,20 @@ public record ParticipantSettings(
     private static final long SLOT = 50_000_000L;
 
     /**
-     * How requests are sent.
+     * The limits on batching, retries and hand-overs.
      *
      * @param commands how many commands go into one entry at most
      * @param characters after how many characters of commands an entry is full
-     * @param maxFailures how many failures in a row an acquire that has no place in the queue yet lives through
+     * @param maxFailures how many consecutive failures an acquire tolerates before it has a place in the queue
      * @param handOvers how far a process hands a lock on inside itself while others wait
      */
     public record RequestPacing(int commands, int characters, int maxFailures, HandOverLimits handOvers) {}
 
     /**
-     * Returns the figures that hold unless others are set.
+     * Returns the default settings.
      *
      * @param writer names the participant
-     * @return the figures
+     * @return the settings
      */
     public static ParticipantSettings of(String writer) {
         return new ParticipantSettings(
@@ -43,10 +43,10 @@ public record ParticipantSettings(
     }
 
     /**
-     * Returns the same figures with other snapshots.
+     * Returns a copy with the given snapshot interval.
      *
      * @param entries how many entries lie between two snapshots
-     * @return the figures
+     * @return the settings
      */
     public ParticipantSettings withSnapshotEvery(int entries) {
         return new ParticipantSettings(writer, limits, entries, slot, pace);

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of one participant: applies the entries of a log one after the other, and makes and checks snapshots.
+ * One participant's copy of the lock table, which applies log entries in order, and creates and verifies snapshots.
  *
  * <p>Whatever it decides follows from the entries alone, so all participants decide the same: which marks are void,
  * where tokens are raised, what the digest is. A table that differs from what others say it should be throws
@@ -42,10 +42,10 @@ public final class Replica {
     private @Nullable Snapshot made;
 
     /**
-     * What came of an entry.
+     * The result of applying an entry.
      *
      * @param entry the entry as it was read
-     * @param replies what each of its commands gave
+     * @param replies the reply to each command
      * @param events all that happened, in order; also what fell due by the time of the entry
      */
     public record AppliedEntry(LogEntry entry, List<Reply> replies, List<Event> events) {}
@@ -56,10 +56,10 @@ public final class Replica {
     }
 
     /**
-     * Makes the empty table of a log from its first entry.
+     * Creates an empty replica that starts at the first entry of a log.
      *
-     * @param settings how to work
-     * @param madeAt when the log was made, in microseconds
+     * @param settings the participant's settings
+     * @param madeAt the creation time of the log, in microseconds
      * @return a replica
      */
     public static Replica ofNew(ParticipantSettings settings, long madeAt) {
@@ -67,13 +67,13 @@ public final class Replica {
     }
 
     /**
-     * Makes the table that a snapshot holds.
+     * Restores a replica from a snapshot.
      *
-     * @param settings how to work
+     * @param settings the participant's settings
      * @param snapshot the snapshot
-     * @return a replica that goes on behind the snapshot's index
+     * @return a replica that continues after the snapshot's index
      * @throws UnreadableDataException if it is damaged, or a later version wrote it
-     * @throws DivergedException if the table that was read has not the digest that the snapshot says
+     * @throws DivergedException if the restored table does not match the snapshot's digest
      */
     public static Replica of(ParticipantSettings settings, Snapshot snapshot) {
         List<String> lines = List.of(snapshot.text().split("\n", -1));
@@ -98,7 +98,7 @@ public final class Replica {
     }
 
     /**
-     * Says whether a snapshot was taken at an entry.
+     * Returns whether a snapshot was taken at the given entry.
      *
      * @param snapshot the snapshot
      * @param entry the entry that the log has at its index
@@ -121,7 +121,7 @@ public final class Replica {
     }
 
     /**
-     * Returns the table, as it is and changes.
+     * Returns the live lock table.
      *
      * @return the table
      */
@@ -130,16 +130,16 @@ public final class Replica {
     }
 
     /**
-     * Returns how far it has come.
+     * Returns the index of the last applied entry.
      *
-     * @return the index of the entry that was applied last; 0 if none was
+     * @return the index; 0 if no entry has been applied
      */
     public long index() {
         return index;
     }
 
     /**
-     * Says whether an entry is the one that was applied last.
+     * Returns whether the given entry is the last applied one.
      *
      * @param entry an entry with the index of the last one
      * @return whether it is the same; false if the log has another one there now
@@ -148,12 +148,12 @@ public final class Replica {
         return entry.index() == index && entry.epoch() == epoch && hash(entry.text()) == lastText;
     }
 
-    /** Returns whether so much has been applied since the last mark that somebody should make one. */
+    /** Returns whether enough entries have been applied since the last mark that a new mark is due. */
     public boolean wantsMark() {
         return sinceMark >= settings.snapshotEvery();
     }
 
-    /** Returns the snapshot that was taken at the latest mark of this participant, once. */
+    /** Removes and returns the snapshot that was taken at this participant's latest mark. */
     @Nullable
     public Snapshot takeSnapshot() {
         Snapshot taken = made;

@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * Since when each session gave no sign of life, on the clock of this participant: from the moment at which it saw the
- * last one. Who was silent for its whole lease is to be ended.
+ * Tracks how long each session has been silent, on this participant's clock and from the moment it saw the session's
+ * last activity. A session that is silent for its whole lease must be expired.
  *
- * <p>All participants watch. So that not all of them speak at once, each waits a little longer by its rank; the first
- * entry that comes makes the others void.
+ * <p>All participants track all sessions. To avoid simultaneous expiry entries, each waits a little longer according to
+ * its rank; the first entry makes the others void.
  */
 public final class SessionExpiryTracker {
     /** Ten years, in microseconds: a session that asks for more lives so long. */
@@ -33,11 +33,11 @@ public final class SessionExpiryTracker {
     private final Map<String, Long> silentSince = new HashMap<>();
     private final PriorityQueue<ExpiryCheck> checks = new PriorityQueue<>();
 
-    /** Makes one that watches over nobody yet. */
+    /** Creates a tracker without sessions. */
     public SessionExpiryTracker() {}
 
     /**
-     * Forgets all, and gives each session its whole time anew.
+     * Resets the tracker, and restarts the lease of every session.
      *
      * @param table the table with the sessions
      * @param now the time
@@ -49,7 +49,7 @@ public final class SessionExpiryTracker {
     }
 
     /**
-     * A session gave a sign of life, or was opened or ended.
+     * Records that a session was active, opened or ended.
      *
      * @param id the session
      * @param table the table as it is after that
@@ -75,7 +75,7 @@ public final class SessionExpiryTracker {
     }
 
     /**
-     * Says whether a session was silent for its whole lease.
+     * Returns whether a session has been silent for its whole lease.
      *
      * @param session the session
      * @param now the time
@@ -87,12 +87,12 @@ public final class SessionExpiryTracker {
     }
 
     /**
-     * Returns verdicts on the sessions whose time is over.
+     * Returns the commands that expire the overdue sessions.
      *
      * @param table the table
      * @param now the time
      * @param rankDelay how much longer to wait, by rank
-     * @param again after how long to say it again
+     * @param again the delay before a command is repeated
      * @return commands that end them
      */
     public List<Command> overdue(LockTable table, long now, long rankDelay, long again) {
@@ -119,10 +119,10 @@ public final class SessionExpiryTracker {
     }
 
     /**
-     * Says when to ask for verdicts again.
+     * Returns when to call {@link #overdue} again.
      *
      * @param now the time
-     * @return the time; far in the future if nobody is watched
+     * @return the time; far in the future if no session is tracked
      */
     public long due(long now) {
         ExpiryCheck first = checks.peek();

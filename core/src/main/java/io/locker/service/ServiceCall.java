@@ -4,24 +4,25 @@ import io.locker.api.LockName;
 import io.locker.statemachine.Command;
 
 /**
- * What a client says to a {@link ServiceConnector}. Each call is answered once by {@link ServiceMessage} with its id.
+ * A call from a client to a {@link ServiceConnector}. Each call receives one {@link ServiceMessage} with its id as the
+ * response.
  */
 public sealed interface ServiceCall {
 
     /**
-     * Which call it is.
+     * Returns the id of this call.
      *
      * @return a number, greater than that of every call before on the same connection
      */
     long id();
 
     /**
-     * Carry out a command, and answer when it is done for good. {@link Command.OpenSession} also makes this the
-     * connection on which the session is told what happens, as {@link ResumeSession} does; {@link Command.Heartbeat} is
-     * answered without being written down. {@link Command.ExpireSession}, {@link Command.NewTerm}, {@link Command.Tick}
-     * and {@link Command.RaiseTokens} are no business of a client's: they are refused.
+     * A call that executes a command; the response follows when the command is committed. {@link Command.OpenSession}
+     * also directs the session's events to this connection, as {@link ResumeSession} does; {@link Command.Heartbeat} is
+     * answered without being logged. {@link Command.ExpireSession}, {@link Command.NewTerm}, {@link Command.Tick} and
+     * {@link Command.RaiseTokens} are reserved for the service, and are refused.
      *
-     * @param id which call it is
+     * @param id the id of the call
      * @param command the command
      * @param mayDefer for a {@link Command.Release}: the service may send {@link ServiceMessage.ReleaseAccepted} at
      *     once, and take its time with the answer
@@ -29,9 +30,9 @@ public sealed interface ServiceCall {
     record ExecuteCommand(long id, Command command, boolean mayDefer) implements ServiceCall {
 
         /**
-         * Makes a call that the service answers as soon as it can.
+         * Creates a call whose response must not be deferred.
          *
-         * @param id which call it is
+         * @param id the id of the call
          * @param command the command
          */
         public ExecuteCommand(long id, Command command) {
@@ -40,29 +41,29 @@ public sealed interface ServiceCall {
     }
 
     /**
-     * From now on this is the connection on which a session is told what happens, unless it is told on one that was
-     * opened later: a call that arrives late must not take it back. A sign of life.
+     * A call that directs a session's events to this connection. It has no effect on a session that already uses a
+     * newer connection, so a late call cannot take the session back. It also counts as activity of the session.
      *
-     * @param id which call it is
+     * @param id the id of the call
      * @param session the session
      */
     record ResumeSession(long id, String session) implements ServiceCall {}
 
     /**
-     * Show a lock.
+     * A call that inspects a lock.
      *
-     * @param id which call it is
+     * @param id the id of the call
      * @param name its name
      */
     record InspectLock(long id, LockName name) implements ServiceCall {}
 
     /**
-     * List names in use.
+     * A call that lists the names in use.
      *
-     * @param id which call it is
-     * @param prefix what they begin with
-     * @param after only greater ones
-     * @param limit how many at most
+     * @param id the id of the call
+     * @param prefix the prefix of the names
+     * @param after the exclusive lower bound of the names
+     * @param limit the maximum number of names
      */
     record ListNames(long id, String prefix, String after, int limit) implements ServiceCall {}
 }

@@ -5,8 +5,8 @@ import io.locker.spi.ServiceBackend;
 import java.util.List;
 
 /**
- * A service that runs the lock state machine itself, as its clients see it: commands go there, and replies and what
- * happens to the claims of a session come back.
+ * The client's interface to a service that runs the lock state machine itself. The client sends commands, and receives
+ * replies and the events of its sessions.
  *
  * <p>A session belongs to no connection. When a connection has ended, a client opens another, says which sessions are
  * its own ({@link ServiceCall.ResumeSession}), and sends what was not answered again, with the same numbers.
@@ -14,45 +14,45 @@ import java.util.List;
 public interface ServiceConnector extends ServiceBackend {
 
     /**
-     * Opens a connection to the service, to whichever of its nodes can serve. Blocks for at most the request timeout.
+     * Opens a connection to any node of the service that can serve requests. Blocks for at most the request timeout.
      *
-     * @param listener who hears what comes; not before this returns
+     * @param listener receives the messages, but not before this method returns
      * @return the connection
      * @throws BackendUnavailableException if no node could be reached that serves; nothing was changed, and a retry is
      *     safe
      */
     ServiceConnection connect(ServiceListener listener);
 
-    /** A way to the service. What is sent on it arrives in order and once, or the connection ends. */
+    /** A connection to the service. What is sent on it arrives in order and once, or the connection ends. */
     interface ServiceConnection extends AutoCloseable {
 
         /**
-         * Sends calls, without waiting for anything. On a connection that has ended this does nothing.
+         * Sends calls without blocking. On a connection that has ended this does nothing.
          *
          * @param calls the calls, in order; each has an id greater than that of the one before
          */
         void send(List<ServiceCall> calls);
 
         /**
-         * Ends the connection; the listener is not called after this returns, unless it is the listener that calls.
-         * Without I/O.
+         * Closes the connection. The listener is not called after this method returns, unless the listener itself is
+         * the caller. No I/O.
          */
         @Override
         void close();
     }
 
-    /** Hears what the service says. Called by one thread at a time, which must not be held up. */
+    /** Receives the messages of a service. It is called by one thread at a time, and must not block. */
     interface ServiceListener {
 
         /**
-         * Takes what was said.
+         * Called when messages arrive.
          *
-         * @param words what was said, in order
+         * @param words the messages, in order
          */
         void heard(List<ServiceMessage> words);
 
         /**
-         * The connection ended. What was not answered may have been carried out, or may be yet.
+         * Called when the connection has ended. Calls without a response may have been executed, or may still be.
          *
          * @param why what happened
          */

@@ -10,14 +10,14 @@ import io.locker.statemachine.Reply;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link ServiceConnector} says to a client: answers to its calls, and what happens to its sessions. */
+/** A message from a {@link ServiceConnector} to a client: a response to a call, or an event of a session. */
 public sealed interface ServiceMessage {
 
-    /** The answer to a call. */
+    /** The response to a call. */
     sealed interface Response extends ServiceMessage {
 
         /**
-         * Which call it answers.
+         * Returns the id of the call that this message responds to.
          *
          * @return its id
          */
@@ -25,28 +25,28 @@ public sealed interface ServiceMessage {
     }
 
     /**
-     * A command was carried out, and is known to enough nodes never to be forgotten.
+     * The response to a command that was executed and durably replicated.
      *
-     * @param id which call it answers
-     * @param reply what the table said. A grant is told here and not as an event
-     * @param lock what else there is to know about the lock of a grant; null with other replies
+     * @param id the id of the call
+     * @param reply the table's reply; an immediate grant is reported here and not as an event
+     * @param lock the details of the lock for a grant; null for other replies
      */
     record CommandExecuted(long id, Reply reply, @Nullable LockDetails lock) implements Response {}
 
     /**
-     * The session is told here from now on what happens.
+     * The response that confirms that a session's events now use this connection.
      *
-     * @param id which call it answers
+     * @param id the id of the call
      * @param alive false if there is no such session (any more)
-     * @param standings how each of its claims stands, in each of its locks
+     * @param standings the status of each of its claims, in each of its locks
      */
     record SessionResumed(long id, boolean alive, List<ClaimStatus> standings) implements Response {
         /**
          * Copies the list.
          *
-         * @param id which call it answers
+         * @param id the id of the call
          * @param alive whether there is such a session
-         * @param standings how its claims stand
+         * @param standings the status of its claims
          */
         public SessionResumed {
             standings = List.copyOf(standings);
@@ -54,9 +54,9 @@ public sealed interface ServiceMessage {
     }
 
     /**
-     * A lock as it is now.
+     * The response with the current state of a lock.
      *
-     * @param id which call it answers
+     * @param id the id of the call
      * @param document the lock as {@link io.locker.statemachine.LockDocumentCodec} writes it, with the first of those
      *     who wait; empty if it is idle
      * @param waiting how many wait in all
@@ -65,16 +65,16 @@ public sealed interface ServiceMessage {
     record LockInspected(long id, String document, int waiting, long now) implements Response {}
 
     /**
-     * Names in use.
+     * The response with the names in use.
      *
-     * @param id which call it answers
+     * @param id the id of the call
      * @param names the names, sorted
      */
     record NamesListed(long id, List<LockName> names) implements Response {
         /**
          * Copies the list.
          *
-         * @param id which call it answers
+         * @param id the id of the call
          * @param names the names
          */
         public NamesListed {
@@ -83,31 +83,32 @@ public sealed interface ServiceMessage {
     }
 
     /**
-     * The call was not carried out, or nobody knows.
+     * The response to a call that was not executed, or whose outcome is unknown.
      *
-     * @param id which call it answers
-     * @param why says which, and whether a retry is safe
+     * @param id the id of the call
+     * @param why the exception, which indicates the effect and whether a retry is safe
      */
     record Failed(long id, LockException why) implements Response {}
 
     /**
-     * A release has found its hold, and comes before every later call. This is not its answer: a failure of the service
-     * can still lose the release, so the client repeats it until it is answered.
+     * An early notice that a release has found its hold, and is ordered before every later call. This is not the
+     * response: a failure of the service can still lose the release, so the client repeats it until the response
+     * arrives.
      *
-     * @param id which call it is about
+     * @param id the id of the call
      */
     record ReleaseAccepted(long id) implements ServiceMessage {}
 
     /**
-     * Something happened to a session that is told here, after all that was said before.
+     * An event of a session that uses this connection, ordered after all earlier messages.
      *
      * @param event what happened
-     * @param lock what else there is to know about the lock of a grant; null with other events
+     * @param lock the details of the lock for a grant; null for other events
      */
     record SessionEvent(Event event, @Nullable LockDetails lock) implements ServiceMessage {}
 
     /**
-     * How a claim of a session stands.
+     * The status of one claim of a session.
      *
      * @param lock the lock
      * @param claim the claim
@@ -121,7 +122,7 @@ public sealed interface ServiceMessage {
             @Nullable LockDetails surroundings) {}
 
     /**
-     * What else there is to know about a lock that was granted.
+     * Further details of a lock that was granted.
      *
      * @param waiting how many wait behind the grant
      * @param drawn the number that the latest claim drew
@@ -130,15 +131,15 @@ public sealed interface ServiceMessage {
      */
     record LockDetails(int waiting, long drawn, @Nullable LockAttachment attached, long now) {
 
-        /** Nothing is known. */
+        /** The details of a lock whose state is unknown. */
         public static final LockDetails UNKNOWN = new LockDetails(0, 0, null, 0);
 
         /**
-         * Returns what a lock shows.
+         * Returns the details of a lock.
          *
          * @param lock the lock
          * @param now the time of the backend in microseconds; 0 if it has none
-         * @return what there is to know
+         * @return the details
          */
         public static LockDetails of(LockView lock, long now) {
             return new LockDetails(lock.waiting(), lock.drawn(), lock.attached().orElse(null), now);

@@ -1,4 +1,4 @@
-/** What a client and a lock service say to each other: calls, responses and events. */
+/** The messages between a client and a lock service: calls, responses and events. */
 @NullMarked
 package io.locker.service;
 

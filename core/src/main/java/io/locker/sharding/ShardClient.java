@@ -9,7 +9,7 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;
 
-/** What a shard group needs from a client. */
+/** The operations that a shard group needs from a client. */
 public interface ShardClient {
     DistributedLock lock(LockName name, LockMode mode);
 

@@ -47,7 +47,7 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
     }
 
     /**
-     * Reads an address. White space and quotation marks around it are left out, and so is {@code jdbc:} before
+     * Parses an address. White space and quotation marks around it are left out, and so is {@code jdbc:} before
      * {@code mysql://} or {@code mariadb://}.
      *
      * @param given such as {@code file:/var/lib/app/locks} or {@code memory:}

@@ -6,7 +6,7 @@ public enum Capability {
     FENCED,
     /** Waiters are granted in the order in which their claims arrived. */
     FIFO,
-    /** Modes beyond exclusive: shared, update, permits. */
+    /** The backend supports shared mode, update mode and semaphore permits. */
     SHARED,
     /** A claim over several names is granted in one step, all or nothing. */
     ATOMIC_MULTI,

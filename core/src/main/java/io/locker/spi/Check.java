@@ -1,12 +1,12 @@
 package io.locker.spi;
 
-/** What a {@link Checkup} looks at, in the order of a report. Later versions may add constants. */
+/** The checks of a {@link Checkup}, in the order in which they are reported. Later versions may add constants. */
 public enum Check {
     /** Whether a client can connect and log in. */
     CONNECTION,
     /** Whether the server is recent enough. */
     VERSION,
-    /** Whether the user may do what a client needs to do. */
+    /** Whether the user has the permissions that a client needs. */
     RIGHTS,
     /** Whether a confirmed grant survives a crash or a power cut. */
     DURABILITY,

@@ -33,7 +33,7 @@ public final class Checkup {
 
     /** The outcome of a check. */
     public enum Status {
-        /** The check was made, and found nothing wrong. */
+        /** The check ran and found no problem. */
         SOUND,
         /** The check found something that weakens a guarantee. */
         FINDING,
@@ -42,7 +42,7 @@ public final class Checkup {
     }
 
     /**
-     * One result. A check can have several, such as one for each certificate.
+     * The result of one check. A check can have several, such as one for each certificate.
      *
      * @param check what was looked at
      * @param status the outcome
@@ -79,7 +79,7 @@ public final class Checkup {
     }
 
     /**
-     * Records that a check found nothing wrong.
+     * Records that a check found no problem.
      *
      * @param check the check
      * @param detail what was seen
@@ -102,7 +102,7 @@ public final class Checkup {
     }
 
     /**
-     * Records that a check could not be made.
+     * Records that a check could not be run.
      *
      * @param check the check
      * @param detail the reason
@@ -112,7 +112,7 @@ public final class Checkup {
     }
 
     /**
-     * Judges the version of a server.
+     * Checks the version of a server.
      *
      * @param product the name of the server, such as {@code PostgreSQL}
      * @param version a text that starts with its version, such as {@code 15.4 (Debian)}
@@ -144,8 +144,8 @@ public final class Checkup {
     }
 
     /**
-     * Judges the clock of a server. Only the difference that the request's duration cannot explain counts, so a slow
-     * request causes no finding.
+     * Compares the clock of a server with the local clock. Only the difference that the request's duration cannot
+     * explain counts, so a slow request causes no finding.
      *
      * @param serverTime asks the server for its time; called once, and its exceptions pass through
      * @param weakens the guarantee that rests on the server's clock
@@ -173,7 +173,7 @@ public final class Checkup {
     }
 
     /**
-     * Judges the validity of a certificate chain, which ends when its first certificate expires.
+     * Checks the validity period of a certificate chain, which ends at the earliest expiry of its certificates.
      *
      * @param source a field that says where the chain is, such as {@code server=host:6379}
      * @param chain at least one certificate
@@ -208,13 +208,13 @@ public final class Checkup {
         }
     }
 
-    /** Records that the first lock would create something that stays, such as tables or a topic. */
+    /** Records that the first acquire would create persistent resources, such as tables or a topic. */
     public void reportNotSetUp() {
         setUp = false;
     }
 
     /**
-     * Returns whether a lock can be taken without creating something that stays.
+     * Returns whether a lock can be acquired without creating persistent resources.
      *
      * @return true unless {@link #reportNotSetUp} was called
      */

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A document with a queue that a client has seen, so that client and store need exchange only what has changed.
+ * A document with a queue that a client has seen, so that the client and the store can exchange only the changes.
  * Immutable; all offsets and lengths count bytes of UTF-8.
  *
  * <p>Claims leave a queue at its front and join it at its end, so the next document usually shares a long run of bytes

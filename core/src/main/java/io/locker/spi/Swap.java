@@ -42,7 +42,7 @@ public record Swap(LockName name, long expected, @Nullable String document, Take
      *     any request that it has not seen arrived earlier
      */
     public record Taken(List<String> ids, boolean all) {
-        /** Takes no entries, and accepts any inbox. */
+        /** Removes no entries, and accepts any inbox. */
         public static final Taken NOTHING = new Taken(List.of(), false);
 
         /**
@@ -56,7 +56,7 @@ public record Swap(LockName name, long expected, @Nullable String document, Take
         }
 
         /**
-         * Takes some requests and leaves the others.
+         * Returns an instance that removes the given entries and leaves the others.
          *
          * @param ids the ids of the entries
          * @return what to take

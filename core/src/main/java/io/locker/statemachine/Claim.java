@@ -47,7 +47,7 @@ public record Claim(ClaimId id, Demand demand, ClaimOrigin origin, String payloa
     }
 
     /**
-     * Returns whether a holder may do work for it while it waits.
+     * Returns whether this claim carries work that a holder may do while the claim waits.
      *
      * @return whether it has a payload
      */

@@ -37,7 +37,7 @@ public record Demand(LockMode mode, int permits, int limit) {
     }
 
     /**
-     * Returns the demand for a whole lock.
+     * Returns the demand for a lock in exclusive mode.
      *
      * @return exclusive mode
      */
@@ -46,7 +46,7 @@ public record Demand(LockMode mode, int permits, int limit) {
     }
 
     /**
-     * Returns the demand for a lock in some mode.
+     * Returns the demand for a lock in the given mode.
      *
      * @param mode the mode
      * @return the demand
@@ -74,7 +74,7 @@ public record Demand(LockMode mode, int permits, int limit) {
     }
 
     /**
-     * Returns whether it is the demand for a whole lock.
+     * Returns whether this is the demand for exclusive mode.
      *
      * @return whether the mode is exclusive
      */

@@ -10,7 +10,7 @@ package io.locker.statemachine;
  */
 public record Grant(Claim claim, long token, long since) {
     /**
-     * Returns whether the write that carries the grant has yet to give it its token.
+     * Returns whether this grant has no token yet, because the write that carries it is still pending.
      *
      * @return true if token and time are open
      */
@@ -19,7 +19,8 @@ public record Grant(Claim claim, long token, long since) {
     }
 
     /**
-     * Returns whether its client {@linkplain ClaimOrigin#isKept() keeps} it. One that has changed its mode is in use.
+     * Returns whether the client {@linkplain ClaimOrigin#isKept() keeps} this grant between holds. One that has changed
+     * its mode is in use.
      *
      * @return whether it may be unused
      */

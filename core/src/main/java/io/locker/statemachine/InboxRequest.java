@@ -6,7 +6,7 @@ package io.locker.statemachine;
  */
 public sealed interface InboxRequest {
     /**
-     * Returns which claim the request is about.
+     * Returns the id of the claim that this request concerns.
      *
      * @return the id of the claim
      */
@@ -91,7 +91,7 @@ public sealed interface InboxRequest {
     }
 
     /**
-     * Reads a request.
+     * Decodes a request.
      *
      * @param text one line
      * @return the request

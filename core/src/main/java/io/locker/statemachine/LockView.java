@@ -135,7 +135,7 @@ public abstract sealed class LockView permits LockStateMutations {
     }
 
     /**
-     * Returns whether the lock has a kept grant, whoever waits for it.
+     * Returns whether the lock has a kept grant, regardless of any waiters.
      *
      * @return true if it has one
      */
@@ -291,7 +291,7 @@ public abstract sealed class LockView permits LockStateMutations {
     }
 
     /**
-     * Returns the claims that have anything here: a hold, a place in the queue or a note.
+     * Returns the claims that have a hold, a place in the queue or a note on this lock.
      *
      * @return their ids: holders, then waiters in queue order, then claims with notes; lingering holds are omitted
      */
@@ -308,7 +308,7 @@ public abstract sealed class LockView permits LockStateMutations {
     }
 
     /**
-     * Returns the sessions that have anything here: a claim, a hold or a note.
+     * Returns the sessions that have a claim, a hold or a note on this lock.
      *
      * @return the sessions in the order of their ids; a hold that lingers belongs to none
      */
@@ -319,7 +319,7 @@ public abstract sealed class LockView permits LockStateMutations {
     }
 
     /**
-     * Returns how many numbers were drawn since the lock was last idle.
+     * Returns how many queue numbers have been issued since the lock was last idle.
      *
      * @return the number that the latest claim drew
      */

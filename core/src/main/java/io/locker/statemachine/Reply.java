@@ -40,7 +40,7 @@ public sealed interface Reply {
     }
 
     /**
-     * The claim waits.
+     * The claim is waiting in the queue.
      *
      * @param position how many claims are in front of it; 0 for the head of the queue, and for a hold that waits to
      *     become exclusive
@@ -52,7 +52,8 @@ public sealed interface Reply {
     record Busy() implements Reply {}
 
     /**
-     * The operation was refused, and nothing was changed.
+     * The operation was refused, and nothing was changed. The detail of a remembered reply is part of snapshots and of
+     * the table's digest, so its wording must be the same in all releases.
      *
      * @param reason the reason, for programs
      * @param detail the reason, for people: a sentence followed by fields. Snapshots store this text
@@ -91,7 +92,7 @@ public sealed interface Reply {
     /** The operation succeeded and has no result. */
     record Done() implements Reply {}
 
-    /** There is no such claim, hold or session here (any more), and nothing was changed. */
+    /** The claim, hold or session does not exist, and nothing was changed. */
     record Unknown() implements Reply {}
 
     /**
@@ -124,7 +125,7 @@ public sealed interface Reply {
         return new Refused(Refusal.LIMIT_REACHED, sentence + " count=" + count);
     }
 
-    /** Why an operation was refused. */
+    /** The reason why an operation was refused. */
     enum Refusal {
         /** The lock is in use in another way: with modes, or as a semaphore of another size. */
         OTHER_KIND,
@@ -136,7 +137,7 @@ public sealed interface Reply {
         TOO_LARGE,
         /** A claim on several locks requires a backend that orders all locks, such as a log. */
         NEEDS_LOG,
-        /** The client said earlier that it was done with this request. */
+        /** The client has already acknowledged the reply to this request. */
         STALE,
         /** The requesting session has ended or never existed. */
         SESSION_ENDED,

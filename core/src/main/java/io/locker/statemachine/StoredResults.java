@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Keeps a shared result once in a store's document. The text becomes the result of a claim that no client owns, and
- * each receiver's result refers to it. Older clients can read and rewrite such a document. If one removes the text as a
- * dead session's, the receivers cannot read their results and ask again.
+ * Stores a single copy of each shared result in a store's document. The text becomes the result of a claim that no
+ * client owns, and each receiver's result refers to it. Older clients can read and rewrite such a document. If one
+ * removes the text as a dead session's, the receivers cannot read their results and ask again.
  */
 public final class StoredResults {
     private static final String SESSION = "shared-result";

@@ -14,9 +14,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a whole table, line by line: a first line with the version, the clock, the sessions with the replies they
- * may ask for again, and the locks with the facts of their {@linkplain LockDocumentCodec documents}. The last line
- * holds the line count, so that a truncated snapshot is detected.
+ * The line-based text form of a lock table. It contains the version, the clock, the sessions with their unacknowledged
+ * replies, and the locks with the facts of their {@linkplain LockDocumentCodec documents}. The last line holds the line
+ * count, so that a truncated snapshot is detected.
  *
  * <pre>
  * locker-table 1

@@ -4,7 +4,7 @@ import io.locker.tableclient.LogParticipant.Phase;
 import io.locker.tableclient.LogParticipant.Progress;
 import org.jspecify.annotations.Nullable;
 
-/** What is told from time to time while a participant catches up with its log. */
+/** Reports progress periodically while a participant catches up with its log. */
 public final class CatchUpReporter {
     private static final long BETWEEN_REPORTS = 2_000_000_000L;
 
@@ -12,15 +12,15 @@ public final class CatchUpReporter {
     private long toldAt;
     private long told;
 
-    /** Begins with nothing told. */
+    /** Creates a reporter. */
     public CatchUpReporter() {}
 
     /**
-     * Says how far it is and how fast it goes.
+     * Returns a log message with the progress and its rate.
      *
-     * @param progress where the participant is
+     * @param progress the participant's progress
      * @param now the time
-     * @return a line to be logged; null if one was told a moment ago, or there is nothing to say
+     * @return the message; null if one was returned recently, or there is nothing to report
      */
     public @Nullable String report(Progress progress, long now) {
         if (progress.phase() != Phase.CATCHING_UP) {

@@ -54,32 +54,32 @@ import org.jspecify.annotations.Nullable;
  *     machine approach, 1990</a>
  */
 public final class LogParticipant {
-    /** How far a participant has come. */
+    /** The state of a participant. */
     public enum Phase {
-        /** Nobody has wanted anything yet. */
+        /** No request has been submitted yet. */
         NEW,
-        /** It looks for the newest snapshot. */
+        /** The participant is loading the newest snapshot. */
         JOINING,
-        /** It applies what was there before, up to an entry of its own. */
+        /** The participant is applying earlier entries, up to one of its own. */
         CATCHING_UP,
-        /** It takes part. */
+        /** The participant is serving requests. */
         SERVING,
-        /** It takes no part any more. */
+        /** The participant has stopped. */
         STOPPED
     }
 
     /**
-     * An answer to a question.
+     * The response to a request.
      *
-     * @param ticket what the question was given
-     * @param seen the answer
+     * @param ticket the number that identifies the request
+     * @param seen the response
      */
     public record Answer(long ticket, BackendResponse seen) {}
 
     /**
-     * How far it has caught up.
+     * The progress of a participant in catching up with the log.
      *
-     * @param phase how far it has come
+     * @param phase the state of the participant
      * @param applied the index of the entry that was applied last
      * @param target the index up to which there is something to catch up with; 0 if it is not known
      */
@@ -100,7 +100,7 @@ public final class LogParticipant {
 
     private long ownEntryAt;
 
-    /** Makes a participant that has not looked at the log yet. */
+    /** Creates a participant that has not read the log yet. */
     public LogParticipant(ParticipantSettings settings, long now) {
         this.settings = settings;
         ownEntryAt = now;
@@ -110,7 +110,7 @@ public final class LogParticipant {
         chores = new ExpiryAndSnapshotScheduler(settings, member.replica(), now);
     }
 
-    /** Takes an operation. */
+    /** Submits an operation. */
     public void want(LockName name, LockOperation operation, long now) {
         member.begin();
         if (member.stopped() != null) {
@@ -123,9 +123,9 @@ public final class LogParticipant {
     }
 
     /**
-     * Takes a question of a session: to be opened, kept alive or closed.
+     * Submits a request to open, renew or close a session.
      *
-     * @param request the question
+     * @param request the request
      * @return a ticket for the answer
      */
     public long ask(BackendRequest request) {
@@ -145,7 +145,7 @@ public final class LogParticipant {
     }
 
     /**
-     * Asks for the table to be as new as this question.
+     * Requests that the table catch up with all entries appended before this call.
      *
      * @return a ticket for the answer
      */
@@ -174,16 +174,16 @@ public final class LogParticipant {
     }
 
     /**
-     * Nobody waits for an answer any more.
+     * Abandons a request whose response is no longer awaited.
      *
-     * @param ticket what the question was given
-     * @return whether the question may have been carried out all the same
+     * @param ticket the number that identifies the request
+     * @return whether the request may still have been executed
      */
     public boolean abandon(long ticket) {
         return outbox.abandon(ticket);
     }
 
-    /** Ends all claims of a session, which is over. */
+    /** Ends all claims of a session that has ended. */
     public void sessionEnded(String session, Function<LockName, LockException> why) {
         claims.sessionEnded(session, why);
         chores.closed(session);
@@ -191,10 +191,10 @@ public final class LogParticipant {
     }
 
     /**
-     * Says what to append now.
+     * Returns the next entry to append.
      *
      * @param now the time
-     * @return an entry; null if one is under way or there is nothing to say
+     * @return the entry; null if an append is in flight or there is nothing to append
      */
     public @Nullable String nextAppend(long now) {
         if (!outbox.isFree(now)) {
@@ -224,7 +224,7 @@ public final class LogParticipant {
         return table().lock(name).map(SessionCommandTranslator::token).orElse(0L);
     }
 
-    /** The entry was appended. */
+    /** Records that the entry was appended. */
     public void appended(long index, long now) {
         SentEntry sent = outbox.appended(index);
         boolean shorter = member.appended(sent.number(), index, now);
@@ -235,7 +235,7 @@ public final class LogParticipant {
         }
     }
 
-    /** The entry was not appended, or nobody knows. */
+    /** Records that the append failed, or that its outcome is unknown. */
     public void appendFailed(LockException why, long now) {
         SentEntry sent = outbox.failed(why, now, this::answer);
         sent.entry().digest().ifPresent(chores::sayAgain);
@@ -273,17 +273,17 @@ public final class LogParticipant {
     }
 
     /**
-     * Says what else to do at the log now.
+     * Returns the next I/O task other than an append.
      *
      * @param saves whether there is time to save a snapshot
      * @param now the time
-     * @return a task; null if one is in hand or there is nothing to do
+     * @return the task; null if one is running or there is nothing to do
      */
     public @Nullable ReplicaIoRequest nextTask(boolean saves, long now) {
         return member.nextTask(saves ? chores.toSave() : null, outbox.hasHeartbeat(), now);
     }
 
-    /** Takes what {@link ReplicaIoRequest.LoadSnapshot} found. */
+    /** Handles the result of {@link ReplicaIoRequest.LoadSnapshot}. */
     public void loaded(Optional<Snapshot> newest, long madeAt, long now) {
         if (member.hasLostEntries(madeAt)) {
             claims.raiseFloors();
@@ -297,19 +297,19 @@ public final class LogParticipant {
         }
     }
 
-    /** The log is followed. */
+    /** Records that the delivery of entries has started. */
     public void followed() {
         member.done();
     }
 
-    /** The snapshot was saved. */
+    /** Records that the snapshot was saved. */
     public void saved() {
         if (member.done() instanceof ReplicaIoRequest.SaveSnapshot save) {
             chores.saved(save.snapshot());
         }
     }
 
-    /** The task failed. */
+    /** Records that the current task failed. */
     public void taskFailed(LockException why, long now) {
         if (member.isSaving() && Refusals.isLasting(why)) {
             chores.discardSnapshot();
@@ -323,7 +323,7 @@ public final class LogParticipant {
         }
     }
 
-    /** The delivery of entries ended. */
+    /** Records that the delivery of entries has ended. */
     public void unfollowed(long now) {
         member.unfollowed(now);
     }
@@ -346,7 +346,7 @@ public final class LogParticipant {
         outbox.failQuestions(unavailable(), this::answer);
     }
 
-    /** Takes an entry of the log. */
+    /** Handles an entry of the log. */
     public void onEntry(Entry entry, long now) {
         member.heard(now);
         switch (member.placeOf(entry)) {
@@ -411,14 +411,14 @@ public final class LogParticipant {
         });
     }
 
-    /** Returns what became of operations and holds since the last call. */
+    /** Returns the updates of operations and holds since the last call. */
     public List<ClaimUpdate> updates() {
         List<ClaimUpdate> told = List.copyOf(updates);
         updates.clear();
         return told;
     }
 
-    /** Returns the answers to questions since the last call. */
+    /** Returns the responses since the last call. */
     public List<Answer> answers() {
         List<Answer> given = List.copyOf(answers);
         answers.clear();
@@ -426,7 +426,7 @@ public final class LogParticipant {
     }
 
     /**
-     * Says when to ask for something to do again if nothing happens until then.
+     * Returns when to check for work again if nothing else happens.
      *
      * @param now the time
      * @return the time; far in the future if there is nothing to do
@@ -443,24 +443,24 @@ public final class LogParticipant {
         return now + due;
     }
 
-    /** Returns the table as this participant has it, which may be behind; it changes. */
+    /** Returns this participant's live lock table, which may lag behind the log. */
     public LockTable table() {
         return member.replica().table();
     }
 
     /**
-     * Returns how many claims are in front of one of this process.
+     * Returns the number of claims ahead of a claim of this process.
      *
      * @param claim the claim as its owner knows it
-     * @return the number; 0 if it waits for nobody
+     * @return the number; 0 if the claim is not waiting
      */
     public int position(ClaimId claim) {
         return claims.position(claim);
     }
 
     /**
-     * Returns the claims that wait with work for a lock, for whoever holds it. Those to which results are on their way
-     * are left out.
+     * Returns the waiting claims that carry work for the holder of a lock. Claims whose results are already being sent
+     * are omitted.
      *
      * @param name the lock
      * @return the claims in the order of the queue
@@ -469,21 +469,21 @@ public final class LogParticipant {
         return table().lock(name).map(requests::unsettledWork).orElse(List.of());
     }
 
-    /** Returns how far it has caught up. */
+    /** Returns the progress in catching up with the log. */
     public Progress progress() {
         return member.progress();
     }
 
     /**
-     * Returns why it takes no part any more.
+     * Returns why this participant has stopped.
      *
-     * @return the reason; null while it does
+     * @return the reason; null if it has not stopped
      */
     public @Nullable String stopped() {
         return member.stopped();
     }
 
-    /** Returns the latest warning about fallen tokens once; null if there is none. */
+    /** Returns and clears the latest warning about decreased tokens; null if there is none. */
     public @Nullable String takeWarning() {
         return claims.tokens().takeWarning();
     }

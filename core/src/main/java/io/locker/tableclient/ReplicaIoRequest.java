@@ -2,11 +2,11 @@ package io.locker.tableclient;
 
 import io.locker.spi.LogBackend.Snapshot;
 
-/** Something to be done at the log, beside appending. */
+/** An I/O task on the log, other than an append. */
 public sealed interface ReplicaIoRequest {
 
     /**
-     * End the delivery of entries if there is one, and look up the newest snapshot and when the log was made.
+     * A task that stops any delivery of entries, and reads the newest snapshot and the creation time of the log.
      *
      * @param resumeAt the last applied index, if the participant can continue there without a snapshot; otherwise 0
      * @param madeAt when the log that has this index was made
@@ -14,14 +14,14 @@ public sealed interface ReplicaIoRequest {
     record LoadSnapshot(long resumeAt, long madeAt) implements ReplicaIoRequest {}
 
     /**
-     * Follow the log.
+     * A task that starts the delivery of entries.
      *
      * @param from the first index to deliver
      */
     record Follow(long from) implements ReplicaIoRequest {}
 
     /**
-     * Save a snapshot.
+     * A task that saves a snapshot.
      *
      * @param snapshot the snapshot
      */

@@ -62,10 +62,10 @@ public final class ServiceClient {
     private static final long NEVER = Long.MAX_VALUE / 4;
 
     /**
-     * An answer to a question.
+     * The response to a request.
      *
-     * @param ticket what the question was given
-     * @param word the answer; its id has no meaning
+     * @param ticket the number that identifies the request
+     * @param word the response; its id has no meaning
      */
     public record AnsweredQuestion(long ticket, Response word) {}
 
@@ -83,7 +83,7 @@ public final class ServiceClient {
     private final Set<String> endedSessions = new TreeSet<>();
     private final ServiceConnectionState connection;
 
-    /** Makes a client that has no connection yet. */
+    /** Creates a client that has no connection yet. */
     public ServiceClient(ParticipantSettings settings, long requestTimeout, long now) {
         this.settings = settings;
         this.requestTimeout = requestTimeout;
@@ -92,7 +92,7 @@ public final class ServiceClient {
         claims.switchSource(ground, Set.of(), now);
     }
 
-    /** Takes an operation. */
+    /** Submits an operation. */
     public void want(LockName name, LockOperation operation, long now) {
         if (operation instanceof LockOperation.BreakHolds breaking) {
             outbox.breakHolds(name, breaking);
@@ -102,10 +102,10 @@ public final class ServiceClient {
     }
 
     /**
-     * Takes a question of a session: to be opened, kept alive or closed. It is answered by {@link CommandExecuted},
-     * which {@link ServiceMessageTranslator#seen} understands, or {@link Failed}.
+     * Submits a request to open, renew or close a session. It is answered by {@link CommandExecuted}, which
+     * {@link ServiceMessageTranslator#seen} understands, or {@link Failed}.
      *
-     * @param request the question
+     * @param request the request
      * @return a ticket for the answer
      */
     public long ask(BackendRequest request) {
@@ -120,7 +120,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Asks how a lock is. It is answered by {@link LockInspected} or {@link Failed}.
+     * Submits a request to inspect a lock. It is answered by {@link LockInspected} or {@link Failed}.
      *
      * @param name the lock
      * @return a ticket for the answer
@@ -130,11 +130,12 @@ public final class ServiceClient {
     }
 
     /**
-     * Asks for names in use. It is answered by {@link ServiceMessage.NamesListed} or {@link Failed}.
+     * Submits a request to list the names in use. It is answered by {@link ServiceMessage.NamesListed} or
+     * {@link Failed}.
      *
-     * @param prefix what they begin with
-     * @param after only greater ones
-     * @param limit how many at most
+     * @param prefix the prefix of the names
+     * @param after the exclusive lower bound of the names
+     * @param limit the maximum number of names
      * @return a ticket for the answer
      */
     public long list(String prefix, String after, int limit) {
@@ -142,10 +143,10 @@ public final class ServiceClient {
     }
 
     /**
-     * Nobody waits for an answer any more.
+     * Abandons a request whose response is no longer awaited.
      *
-     * @param ticket what the question was given
-     * @return whether the question may have been carried out all the same
+     * @param ticket the number that identifies the request
+     * @return whether the request may still have been executed
      */
     public boolean abandon(long ticket) {
         Question question = outbox.take(ticket);
@@ -153,10 +154,10 @@ public final class ServiceClient {
     }
 
     /**
-     * Ends all claims of a session, which is over.
+     * Ends all claims of a session that has ended.
      *
      * @param session the session
-     * @param why why, for the claims on each lock
+     * @param why supplies the exception for the claims on each lock
      */
     public void sessionEnded(String session, Function<LockName, LockException> why) {
         forget(session);
@@ -168,13 +169,13 @@ public final class ServiceClient {
         outbox.sessionEnded(session);
     }
 
-    /** Somebody is about to ask something, and a connection is wanted before. */
+    /** Requests a connection ahead of the first call. */
     public void join() {
         connection.want();
     }
 
     /**
-     * Says whether a connection is open.
+     * Returns whether a connection is open.
      *
      * @return whether calls can be sent
      */
@@ -187,7 +188,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Says whether a connection is to be opened now; {@link #connected} or {@link #ended} says later what came of it.
+     * Returns whether to open a connection now; the caller then calls {@link #connected} or {@link #ended}.
      *
      * @param now the time
      * @return whether to open one
@@ -196,13 +197,13 @@ public final class ServiceClient {
         return needsConnection() && connection.begin(now);
     }
 
-    /** A connection is open. */
+    /** Records that a connection has opened. */
     public void connected(long now) {
         connection.opened(now);
         outbox.resume(living.keySet());
     }
 
-    /** The connection has ended, or none could be opened. */
+    /** Records that the connection has ended, or could not be opened. */
     public void ended(LockException why, long now) {
         if (connection.isOpen() && !outbox.isResuming()) {
             claims.raiseFloors();
@@ -228,7 +229,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Says what to send on the connection now.
+     * Returns the calls to send on the connection now.
      *
      * @param now the time
      * @return the calls in order; none if there is no connection
@@ -238,7 +239,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Says whether the connection has been silent for too long, and is to be closed.
+     * Returns whether the connection has been silent for too long, and must be closed.
      *
      * @param now the time
      * @return whether it counts as ended
@@ -259,7 +260,7 @@ public final class ServiceClient {
         return connection.deadAt(outbox.oldest(), Math.max(LEAST_SILENCE, shortest / 4));
     }
 
-    /** Takes what the service said on the present connection. */
+    /** Handles the messages received on the current connection. */
     public void onMessages(List<ServiceMessage> words, long now) {
         connection.heard(now);
         for (ServiceMessage word : words) {
@@ -413,7 +414,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns what became of operations and holds since the last call.
+     * Returns the updates of operations and holds since the last call.
      *
      * @return the updates in order
      */
@@ -424,7 +425,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns the answers to questions since the last call.
+     * Returns the responses since the last call.
      *
      * @return the answers in order
      */
@@ -435,7 +436,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns the sessions of which the service has said since the last call that they are over.
+     * Returns the sessions that the service has reported as ended since the last call.
      *
      * @return their ids
      */
@@ -446,8 +447,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Says when there will be something to do if nothing happens until then: to open a connection, to send calls, or to
-     * close a silent connection.
+     * Returns when a connection must next be opened or closed, or calls be sent, if nothing else happens.
      *
      * @param now the time
      * @return the time; far in the future if there is nothing to do
@@ -462,10 +462,10 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns the claims that wait with work, without those to which results are on their way.
+     * Returns the waiting claims that carry work, except those whose results are already being sent.
      *
      * @param name the lock
-     * @param looked how it is now
+     * @param looked the current state of the lock
      * @return the claims in order: the first of them, if there are more than a service shows
      */
     public List<Claim> waitingWork(LockName name, LockInspected looked) {
@@ -473,11 +473,11 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns how many claims are in front of one of this client, as the service said last.
+     * Returns the number of claims ahead of a claim of this client, as last reported by the service.
      *
      * @param claim the claim as its owner knows it
-     * @param looked how the lock is now; null if nobody knows
-     * @return the number; 0 if it waits for nobody
+     * @param looked the current state of the lock; null if it is unknown
+     * @return the number; 0 if the claim is not waiting
      */
     public int position(ClaimId claim, @Nullable LockInspected looked) {
         if (looked != null) {
@@ -486,7 +486,7 @@ public final class ServiceClient {
         return claims.position(claim);
     }
 
-    /** Returns the latest warning about fallen tokens once; null if there is none. */
+    /** Returns and clears the latest warning about decreased tokens; null if there is none. */
     public @Nullable String takeWarning() {
         return claims.tokens().takeWarning();
     }

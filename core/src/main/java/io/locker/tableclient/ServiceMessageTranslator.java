@@ -27,8 +27,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a service that runs a table says about it, and what that means. For whoever applies commands to the table, on
- * the same thread.
+ * Translates between a lock table and the messages of a service. An instance must be used on the thread that applies
+ * commands to the table.
  */
 public final class ServiceMessageTranslator {
     /** All grants that are shown have their tokens, so that no revision gives them one. */
@@ -37,19 +37,19 @@ public final class ServiceMessageTranslator {
     private final LockTable table;
 
     /**
-     * Speaks about a table.
+     * Creates a translator for a table.
      *
-     * @param table the table, as it is and changes
+     * @param table the live table
      */
     public ServiceMessageTranslator(LockTable table) {
         this.table = table;
     }
 
     /**
-     * Says whether a client may send a command.
+     * Returns whether a client may send the given command.
      *
      * @param command the command
-     * @return false if it is the business of whoever runs the table
+     * @return false if the command is reserved for the service
      */
     public static boolean isOfClients(Command command) {
         return !(command instanceof Command.ExpireSession
@@ -59,11 +59,11 @@ public final class ServiceMessageTranslator {
     }
 
     /**
-     * Answers a command that was applied just now.
+     * Returns the response to a command that has just been applied.
      *
-     * @param id which call it answers
+     * @param id the id of the call
      * @param command the command
-     * @param step what it gave
+     * @param step the result of the command
      * @return the answer
      */
     public CommandExecuted replied(long id, Command command, CommandResult step) {
@@ -72,11 +72,11 @@ public final class ServiceMessageTranslator {
     }
 
     /**
-     * Says what a command did to sessions, beside what its answer says.
+     * Returns the session events that a command caused, apart from its response.
      *
      * @param command the command
-     * @param step what it gave, just now
-     * @return one word for each event that has to be told, in order
+     * @param step the result of the command, which has just been applied
+     * @return one message for each event to report, in order
      */
     public List<SessionEvent> happened(Command command, CommandResult step) {
         ClaimId answered = command instanceof Command.Acquire acquire && step.reply() instanceof Reply.Granted
@@ -102,11 +102,11 @@ public final class ServiceMessageTranslator {
     }
 
     /**
-     * Answers that a session is told here from now on.
+     * Returns the response to a call that resumes a session.
      *
-     * @param id which call it answers
+     * @param id the id of the call
      * @param session the session
-     * @return the answer, with how all its claims stand
+     * @return the response, with the status of all the session's claims
      */
     public SessionResumed resumed(long id, String session) {
         if (table.session(session).isEmpty()) {
@@ -136,11 +136,11 @@ public final class ServiceMessageTranslator {
     }
 
     /**
-     * Shows a lock.
+     * Returns the response to a call that inspects a lock.
      *
-     * @param id which call it answers
+     * @param id the id of the call
      * @param name the lock
-     * @param waiting how many of those who wait are shown at most
+     * @param waiting the maximum number of waiters to include
      * @param now the time of the service in microseconds, which may be later than that of the table
      * @return the answer
      */
@@ -152,10 +152,10 @@ public final class ServiceMessageTranslator {
     }
 
     /**
-     * Returns the lock that was shown.
+     * Decodes the lock in the response to an inspection.
      *
      * @param name its name
-     * @param looked what {@link #looked} said
+     * @param looked the response from {@link #looked}
      * @return the lock, with the first of those who wait
      */
     public static LockView lock(LockName name, LockInspected looked) {
@@ -165,11 +165,11 @@ public final class ServiceMessageTranslator {
     }
 
     /**
-     * Says what an answer to a question of a session means.
+     * Converts the service's response to a session's request into a {@link BackendResponse}.
      *
-     * @param request the question
+     * @param request the request
      * @param answer the answer
-     * @return whether the session is alive now, or why nobody knows
+     * @return whether the session is alive now, or the failure
      */
     public static BackendResponse seen(BackendRequest request, Response answer) {
         if (answer instanceof CommandExecuted replied) {
@@ -182,12 +182,12 @@ public final class ServiceMessageTranslator {
     }
 
     /**
-     * Lists names in use.
+     * Returns the response to a call that lists the names in use.
      *
-     * @param id which call it answers
-     * @param prefix what they begin with
-     * @param after only greater ones
-     * @param limit how many at most
+     * @param id the id of the call
+     * @param prefix the prefix of the names
+     * @param after the exclusive lower bound of the names
+     * @param limit the maximum number of names
      * @return the answer
      */
     public NamesListed listed(long id, String prefix, String after, int limit) {

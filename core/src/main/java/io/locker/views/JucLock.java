@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock as {@link Lock}: the owner is the thread, which may enter again, and keeps the token of its first entry.
+ * A {@link Lock} view of a lock, owned by a thread that may re-enter it and keeps the token of its first entry.
  *
  * <p>A thread whose hold was lost is still inside what it began. It cannot enter again before it has left: "yes" would
  * be a lie, "no" would end a region that nobody leaves any more, and a new grant would be one for work that began under
@@ -64,7 +64,7 @@ public final class JucLock implements ReentrantDistributedLock {
     private record ReadWriteView(Lock readLock, Lock writeLock) implements ReadWriteLock {}
 
     /**
-     * Makes a view that nobody has entered.
+     * Creates an unlocked view.
      *
      * @param lock what to take
      * @param options how to hold it
@@ -83,7 +83,7 @@ public final class JucLock implements ReentrantDistributedLock {
     }
 
     /**
-     * Makes two views that share one hold for each thread.
+     * Creates a pair of read and write views that share one hold per thread.
      *
      * @param exclusive what writers take
      * @param isCallbackThread whether the caller is the thread that completes the futures of the lock's client

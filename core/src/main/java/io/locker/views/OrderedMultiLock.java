@@ -22,8 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Several locks of a store, taken one after the other in the order of their names: whoever waits for one holds only
- * lesser ones, so that no circle of waiting can close.
+ * A multi-lock that acquires its locks one by one, in the order of their names. A waiter holds only locks with lesser
+ * names, so callers cannot deadlock.
  *
  * @see <a href="https://doi.org/10.1145/356586.356588">Coffman, Elphick and Shoshani, System Deadlocks, 1971</a>
  */
@@ -33,7 +33,7 @@ public final class OrderedMultiLock implements MultiLock {
     private final List<LockName> names;
 
     /**
-     * Describes several locks.
+     * Creates a multi-lock.
      *
      * @param names at least one; one that is given twice counts once
      * @param lock finds the lock of a name
