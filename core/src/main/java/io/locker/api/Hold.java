@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
  * One grant of a lock, from the moment it was granted until it is released or lost.
  *
  * <p>A hold is a lease: it expires unless it is renewed in time, so that a crashed holder cannot block other clients
- * forever. The client renews all its holds with one heartbeat, sent every third of the
+ * forever. The client renews all holds of a {@linkplain #session() session} with one heartbeat, sent several times per
  * {@linkplain AcquireOptions#lease(Duration) lease}.
  *
  * <pre>{@code
@@ -20,18 +20,34 @@ import java.util.concurrent.CompletableFuture;
  * <h2>What a hold promises</h2>
  *
  * <ul>
- *   <li><b>Exclusion by token.</b> Of two conflicting holds, the later one has the greater {@link #token()}. A resource
- *       that rejects tokens below the greatest it has seen is therefore safe from paused or disconnected holders. This
- *       assumes that the backend keeps its data. After a restore or a failover that loses writes, the order depends on
- *       the servers' clocks or on a recovery step; see the documentation of the backend.
- *   <li><b>Exclusion by time, while clocks keep their rate.</b> {@link #remaining()} reaches zero in the client before
- *       the lease expires in the backend, as long as the two clocks do not drift apart by more than 2 % and the working
- *       thread is not paused between the check and the work.
- *   <li><b>Losses are reported.</b> When the deadline passes or the client learns that the grant is gone,
- *       {@link #lost()} completes and {@link #isValid()} stays false. The client may learn of a broken or forgotten
- *       grant late, and a hold that is released before then may report no loss.
- *   <li><b>No promise of progress.</b> When the backend cannot be reached the hold is not renewed, and is lost.
+ *   <li><b>Tokens increase.</b> Of two conflicting holds, the later one has the greater {@link #token()}. A guard,
+ *       which rejects tokens below the greatest it has seen, therefore never accepts an earlier holder after a later
+ *       one. This assumes that the backend keeps its data. After a restore or a failover that loses writes, tokens can
+ *       repeat or decrease on some backends; see the documentation of the backend.
+ *   <li><b>A hold is never valid past its deadline.</b> The deadline is one lease after the last confirmed heartbeat
+ *       was first sent, less a safety margin of 2 % of the lease and at least 10 ms.
+ *   <li><b>Known losses are reported.</b> When the deadline passes or the client learns that the grant is gone,
+ *       {@link #lost()} completes and {@link #isValid()} stays false. The client may learn late that a grant was broken
+ *       or that the backend lost it, and a hold that is released before then may report no loss.
+ *   <li><b>No promise of progress.</b> While the backend cannot be reached, the hold is not renewed. It is lost if the
+ *       outage lasts past its deadline.
  * </ul>
+ *
+ * <p>A valid hold does not prove that there is no other holder. <b>Without a guard, two holders can overlap</b> if:
+ *
+ * <ul>
+ *   <li>a holder checks its hold, and then pauses past its deadline;
+ *   <li>the rates of two clocks differ by more than 2 %;
+ *   <li>a machine is suspended, which may stop its monotonic clock;
+ *   <li>the lock is {@linkplain DistributedLock#breakHolds(String) broken};
+ *   <li>the backend loses a confirmed grant, for example in a failover or a restore, or has two primaries;
+ *   <li>the backend ends the session early, for example because the server's clock jumps forward; or
+ *   <li>anything other than Locker changes or deletes the backend's data.
+ * </ul>
+ *
+ * <p>Until the client learns that a grant was broken or lost, its process may also begin new holds on that grant. With
+ * a kept lock, acquires can succeed for another second and report no loss. A guard keeps such holders apart if the
+ * later grant has the greater token. The page {@code docs/guarantees.md} lists the conditions for each backend.
  *
  * <h2>Transactions</h2>
  *
@@ -45,9 +61,9 @@ import java.util.concurrent.CompletableFuture;
  * try (Hold hold = locker.lock("account/7").acquire()) {
  *     transactions.executeWithoutResult(transaction -> {
  *         account.add(5);
- *         hold.check(); // throws if the lock was lost: the transaction is rolled back
+ *         hold.check(); // throws if the lock is known to be lost: the transaction is rolled back
  *     }); // commits
- * } // and only then the next one may read
+ * } // releases the lock after the commit, so the next holder reads the new data
  * }</pre>
  *
  * <h2>States</h2>
@@ -97,30 +113,33 @@ public interface Hold extends AutoCloseable {
     FencingToken token();
 
     /**
-     * Returns the session that owns this hold, as shown by {@link DistributedLock#inspect()}. All holds of a client
-     * that have the same lease share one session, and no other client ever uses it. No I/O.
+     * Returns the session that owns this hold, as shown by {@link DistributedLock#inspect()}. The holds of a
+     * client that have the same lease share one session (on a partitioned log, one per partition), and no other client
+     * ever uses it. No I/O.
      *
      * @return the id of the session
      */
     String session();
 
     /**
-     * Returns whether the holder may still rely on this hold. Each call compares the monotonic clock with the deadline;
-     * no I/O.
+     * Returns whether this hold is still valid, as far as the client knows. Each call compares the monotonic clock with
+     * the deadline. A true result does not rule out a broken or lost grant that the client has yet to detect. No I/O.
      *
-     * @return true while held; false once released, lost or past the deadline
+     * @return true while held; false once released, known to be lost, or past the deadline
      */
     boolean isValid();
 
     /**
-     * Returns how long the holder may still rely on this hold if no further renewal succeeds. No I/O.
+     * Returns the time until the deadline of this hold if no further renewal succeeds. The hold can be lost earlier,
+     * for example if the lock is broken. No I/O.
      *
      * @return the time left, rounded down to milliseconds; {@link Duration#ZERO} once released or lost
      */
     Duration remaining();
 
     /**
-     * Throws if the hold is no longer valid. Call this method between the steps of a long task. No I/O.
+     * Throws if the hold is no longer {@linkplain #isValid() valid}. Call this method between the steps of a long task.
+     * No I/O.
      *
      * @throws LockLostException if it was lost; the work must stop
      * @throws IllegalStateException if it was released
@@ -146,8 +165,8 @@ public interface Hold extends AutoCloseable {
     }
 
     /**
-     * Returns a future that completes normally when this hold is lost. It never completes if the hold is released
-     * first. Completing or cancelling the returned future has no effect on the hold.
+     * Returns a future that completes normally when the client detects that this hold is lost. It never completes
+     * if the hold is released first. Completing or cancelling the returned future has no effect on the hold.
      *
      * @return a new future of the loss
      */
@@ -259,7 +278,8 @@ public interface Hold extends AutoCloseable {
      * for its next acquire does not contact the backend. If no claim is waiting for the lock, the backend may respond
      * before the release is on its disk; the client repeats it if a crash undoes it.
      *
-     * @return whether the hold was released, or had already been lost
+     * @return whether the hold was released, or had already been lost; a loss can go unreported if the lock is kept or
+     *     the backend responds before the release is durable
      * @throws OutcomeUnknownException if no response arrived; the client keeps retrying in the background, and the
      *     lease eventually expires
      */
@@ -275,8 +295,8 @@ public interface Hold extends AutoCloseable {
     CompletableFuture<Release> releaseAsync();
 
     /**
-     * Releases like {@link #release()}, but never throws. A loss is reported by {@link #lost()}, and a release without
-     * a response is retried.
+     * Releases like {@link #release()}, but never throws. A loss is reported by {@link #lost()}. A release without a
+     * response is retried in the background, so the lock may still be held when this method returns.
      */
     @Override
     void close();
