@@ -51,7 +51,7 @@ final class BackendProviderLookup {
         }
         boolean isHostAndPort = uri.rest().matches("[0-9]{1,5}(/.*)?");
         String nearest = isHostAndPort ? SCHEME_HINT : NearestName.hint(uri.scheme(), known);
-        throw new IllegalArgumentException("No backend on the class path knows this scheme. scheme=" + uri.scheme()
+        throw new IllegalArgumentException("No backend on the class path supports this scheme. scheme=" + uri.scheme()
                 + " known=" + known + (nearest.isEmpty() ? DEPENDENCY_HINT : nearest));
     }
 

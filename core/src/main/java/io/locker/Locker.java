@@ -111,7 +111,7 @@ public final class Locker implements AutoCloseable {
         BackendUri parsed = BackendUri.parse(uri);
         BackendProvider provider = BackendProviderLookup.forScheme(parsed);
         if (!provider.acceptsPasswordSupplier()) {
-            throw new IllegalArgumentException("This backend takes no password supplier. address=" + parsed);
+            throw new IllegalArgumentException("This backend does not support a password supplier. address=" + parsed);
         }
         return using(
                 provider.open(new OpenRequest(parsed, options.requestTimeout(), options.time(), password)), options);

@@ -102,7 +102,8 @@ public record LockerOptions(
         }
         if (holder.isBlank() || holder.length() > 200 || holder.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException(
-                    "The holder must have 1 to 200 characters, not blank, without control characters. length="
+                    "The holder name must have 1 to 200 characters, and must not be blank or contain control"
+                            + " characters. length="
                             + holder.length());
         }
     }

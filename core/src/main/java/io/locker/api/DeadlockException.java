@@ -19,7 +19,7 @@ public final class DeadlockException extends LockException {
      */
     public DeadlockException(List<String> cycle) {
         super(
-                "Waiting for this lock would be a deadlock. cycle=" + Objects.requireNonNull(cycle, "cycle"),
+                "Waiting for this lock would cause a deadlock. cycle=" + Objects.requireNonNull(cycle, "cycle"),
                 Effect.NOTHING_CHANGED,
                 null);
         this.cycle = List.copyOf(cycle);

@@ -373,7 +373,8 @@ final class AcquireAttempt {
         if (locked(lifecycle::abandon)) {
             withdraw();
             failForGood(new OutcomeUnknownException(
-                    "The backend did not answer in time; the client releases the lock if it was granted." + nameField(),
+                    "The backend did not respond in time; the client will release the lock if it was granted."
+                            + nameField(),
                     null));
         }
     }

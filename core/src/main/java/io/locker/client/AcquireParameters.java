@@ -106,10 +106,10 @@ record AcquireParameters(
             client.requireTime("holdAtLeast is not supported", name);
         }
         if (!demand.isExclusive()) {
-            client.requireShared("A lock cannot be shared or have permits", name);
+            client.requireShared("Shared mode, update mode and semaphores are not supported", name);
         }
         if (waitMode == WaitMode.TICKET) {
-            client.requireQueue("A ticket cannot be taken", name);
+            client.requireQueue("Tickets are not supported", name);
         }
     }
 }

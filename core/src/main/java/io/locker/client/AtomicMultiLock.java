@@ -201,7 +201,7 @@ final class AtomicMultiLock implements MultiLock {
         @Override
         public void attach(String text, Duration keepFor) {
             if (!only) {
-                throw notPermitted("A value cannot be attached to one of several locks; acquire the lock alone.");
+                throw notPermitted("A value cannot be attached to part of a multi-lock; acquire the lock separately.");
             }
             whole.attach(text, keepFor);
         }
@@ -217,12 +217,12 @@ final class AtomicMultiLock implements MultiLock {
 
         @Override
         public Hold upgrade(AcquireOptions options) {
-            throw notPermitted("A multi-lock cannot be upgraded; it is exclusive already.");
+            throw notPermitted("A multi-lock cannot be upgraded; it is already exclusive.");
         }
 
         @Override
         public Optional<Hold> tryUpgrade() {
-            throw notPermitted("A multi-lock cannot be upgraded; it is exclusive already.");
+            throw notPermitted("A multi-lock cannot be upgraded; it is already exclusive.");
         }
 
         @Override

@@ -137,7 +137,8 @@ final class ClientLock implements DistributedLock {
 
     private void checkReason(String reason) {
         if (UnicodeValidation.whole("reason", reason).isBlank()) {
-            throw new IllegalArgumentException("Breaking a lock needs a reason. name=" + name.value());
+            throw new IllegalArgumentException(
+                    "The reason for breaking a lock must not be blank. name=" + name.value());
         }
     }
 
@@ -151,7 +152,8 @@ final class ClientLock implements DistributedLock {
         AcquireOptionValidation.check(options, LockOperation.WaitMode.QUEUE);
         if (options.waitAtMost().isPresent() || !options.waiting().isQueue()) {
             throw new IllegalArgumentException(
-                    "The options of a Lock must not say how to wait; use tryLock with a timeout. name=" + name.value());
+                    "The options of a Lock must not set waitAtMost or polling; use tryLock with a timeout. name="
+                            + name.value());
         }
         return new JucLock(this, options, client.threads()::isCallbackThread);
     }

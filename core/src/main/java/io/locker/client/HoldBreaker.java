@@ -70,7 +70,8 @@ final class HoldBreaker {
         }
         if (update == null) {
             throw new OutcomeUnknownException(
-                    "The backend did not answer in time, and the lock may be broken later. name=" + name.value(), null);
+                    "The backend did not respond in time; the lock may have been broken, or may still be. name="
+                            + name.value(), null);
         }
         return !(update instanceof ClaimUpdate.Done result && result.heldBack());
     }

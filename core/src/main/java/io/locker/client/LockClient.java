@@ -211,7 +211,7 @@ public final class LockClient implements AutoCloseable {
     /** Returns the exception for waiters whose client is closed. */
     static BackendUnavailableException closedMeanwhile(LockName name) {
         return new BackendUnavailableException(
-                "The client was closed while the claim waited. name=" + name.value(), null);
+                "The client was closed while the claim was waiting. name=" + name.value(), null);
     }
 
     boolean isClosed() {
@@ -264,7 +264,7 @@ public final class LockClient implements AutoCloseable {
      * @return the election
      */
     public Election election(LockName name) {
-        context.requireShared("No election can be held", name);
+        context.requireShared("Elections are not supported", name);
         if (elections.get() == null) {
             LockElection.Settings settings =
                     new LockElection.Settings(time(), capabilities().lookAgain(), lease(), requestTimeout());
@@ -276,7 +276,7 @@ public final class LockClient implements AutoCloseable {
 
     /** Returns a shard group. No I/O. */
     public ShardGroup shards(LockName name, Collection<String> shards) {
-        context.requireShared("Shards cannot have owners", name);
+        context.requireShared("Shard groups are not supported", name);
         return LockShardGroup.of(new ClientShardLocks(this), name, shards);
     }
 
@@ -287,7 +287,7 @@ public final class LockClient implements AutoCloseable {
      * @return the registry of merge points
      */
     public MergePointRegistry mergePoints(LockName name) {
-        context.requireQueue("No work can be merged", name);
+        context.requireQueue("Merge points and single flights are not supported", name);
         return mergePoints();
     }
 

@@ -69,21 +69,21 @@ public final class ClientContext {
 
     /** Throws if the backend has no clock that all clients share. */
     public void requireTime(String what, LockName name) {
-        require(Capability.STORE_TIME, what, "has no time of its own", name);
+        require(Capability.STORE_TIME, what, "has no clock", name);
     }
 
     public void requireShared(String what, LockName name) {
-        require(Capability.SHARED, what, "has exclusive locks only", name);
+        require(Capability.SHARED, what, "has only exclusive locks", name);
     }
 
     public void requireQueue(String what, LockName name) {
-        require(Capability.FIFO, what, "keeps no queue", name);
+        require(Capability.FIFO, what, "has no queue", name);
     }
 
     private void require(Capability needed, String what, String lack, LockName name) {
         if (!capabilities.has(needed)) {
             throw new NotPermittedException(
-                    what + ", for this backend " + lack + ". name=" + name.value() + " missing=" + needed, null);
+                    what + ", because this backend " + lack + ". name=" + name.value() + " missing=" + needed, null);
         }
     }
 }

@@ -229,7 +229,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         try {
             take(handle.name(), operation);
         } catch (RuntimeException e) {
-            LockException why = new BackendUnavailableException("The client failed in a way that it should not.", e);
+            LockException why = new BackendUnavailableException("The client failed with an unexpected error.", e);
             if (handle.take(new ClaimUpdate.Failed(operation.id(), why))) {
                 handles.remove(operation.id());
             }

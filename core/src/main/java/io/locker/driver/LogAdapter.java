@@ -124,7 +124,7 @@ final class LogAdapter extends LockTableAdapter {
         } catch (LockException e) {
             appendFailed(e);
         } catch (RuntimeException e) {
-            appendFailed(new OutcomeUnknownException("The backend failed in a way that it should not.", e));
+            appendFailed(new OutcomeUnknownException("The backend failed with an unexpected error.", e));
         }
     }
 
@@ -203,7 +203,7 @@ final class LogAdapter extends LockTableAdapter {
     private BackendUnavailableException notReady() {
         Progress progress = with(LogParticipant::progress);
         return new BackendUnavailableException(
-                "The log is not followed up to its end yet. phase=" + progress.phase() + " applied="
+                "The client has not yet caught up with the log. phase=" + progress.phase() + " applied="
                         + progress.applied() + " target=" + progress.target(),
                 null);
     }
@@ -254,7 +254,7 @@ final class LogAdapter extends LockTableAdapter {
         if (response instanceof BackendResponse.Failed failed) {
             throw failed.why() instanceof BackendUnavailableException unavailable
                     ? unavailable
-                    : new BackendUnavailableException("The log could not be read up to its end.", failed.why());
+                    : new BackendUnavailableException("The client failed to read the log to its end.", failed.why());
         }
     }
 

@@ -68,7 +68,7 @@ final class LogFollower {
         } catch (LockException e) {
             failed(task, e);
         } catch (RuntimeException e) {
-            failed(task, new BackendUnavailableException("The backend failed in a way that it should not.", e));
+            failed(task, new BackendUnavailableException("The backend failed with an unexpected error.", e));
         }
     }
 

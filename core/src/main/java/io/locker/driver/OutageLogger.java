@@ -22,14 +22,14 @@ final class OutageLogger {
             warned.set(true);
             log(
                     Level.WARNING,
-                    "The client cannot open or renew its session; holds are lost if this lasts for their lease.",
+                    "The client cannot open or renew its session; its holds will be lost if their lease expires first.",
                     " detail=" + failure.getMessage());
         }
     }
 
     void succeeded() {
         if (warned.compareAndSet(true, false)) {
-            log(Level.INFO, "The backend responds again.", "");
+            log(Level.INFO, "The backend is responding again.", "");
         }
     }
 

@@ -200,7 +200,7 @@ final class ServiceAdapter extends LockTableAdapter {
             ended(e);
             return;
         } catch (RuntimeException e) {
-            ended(new BackendUnavailableException("The backend failed in a way that it should not.", e));
+            ended(new BackendUnavailableException("The backend failed with an unexpected error.", e));
             return;
         }
         if (!guarded(() -> begins(listener, connection))) {
@@ -238,7 +238,7 @@ final class ServiceAdapter extends LockTableAdapter {
                 return null;
             }
             present = null;
-            serviceClient.ended(new OutcomeUnknownException("The service did not answer in time.", null), now());
+            serviceClient.ended(new OutcomeUnknownException("The lock server did not respond in time.", null), now());
             return listener;
         });
         if (silent != null) {
@@ -357,8 +357,9 @@ final class ServiceAdapter extends LockTableAdapter {
         return new Failed(
                 0,
                 maybeDone
-                        ? new OutcomeUnknownException("The service did not answer in time.", null)
-                        : new BackendUnavailableException("The service could not be asked in time.", null));
+                        ? new OutcomeUnknownException("The lock server did not respond in time.", null)
+                        : new BackendUnavailableException(
+                                "The request could not be sent to the lock server in time.", null));
     }
 
     @Override
@@ -429,7 +430,7 @@ final class ServiceAdapter extends LockTableAdapter {
         if (why instanceof BackendUnavailableException || why instanceof NotPermittedException) {
             return why;
         }
-        return new BackendUnavailableException("The service did not answer.", why);
+        return new BackendUnavailableException("The lock server did not respond.", why);
     }
 
     @Override

@@ -109,7 +109,7 @@ public final class SessionDriver {
         if (phase() != SessionLifecycle.Phase.ALIVE) {
             LockException why = lastFailure;
             throw new BackendUnavailableException(
-                    "No session could be opened. holder=" + session.holder() + " detail="
+                    "The client failed to open a session. holder=" + session.holder() + " detail="
                             + (why == null ? "none" : why.getMessage()),
                     why);
         }
@@ -292,8 +292,8 @@ public final class SessionDriver {
         adapter.sessionEnded(
                 this,
                 name -> new BackendUnavailableException(
-                        "The session ended while the claim waited, so its place in the queue is gone; acquire again to"
-                                + " stand at the end. name=" + name.value() + " session=" + id() + " reason="
+                        "The session ended while the claim was waiting, so it lost its place in the queue; acquire"
+                                + " again to rejoin the queue. name=" + name.value() + " session=" + id() + " reason="
                                 + keeper.lostBy() + (detail.isEmpty() ? "" : " detail=" + detail),
                         failure));
     }

@@ -199,7 +199,7 @@ final class StoreAdapter implements BackendAdapter {
     /** Any other exception indicates a bug in the backend, so the outcome is unknown. */
     private static LockException unexpected(BackendRequest request, RuntimeException e) {
         return new OutcomeUnknownException(
-                "The backend failed in a way that it should not. request="
+                "The backend failed with an unexpected error. request="
                         + request.getClass().getSimpleName() + " fault=" + e,
                 e);
     }
@@ -272,8 +272,9 @@ final class StoreAdapter implements BackendAdapter {
                 driver.sessionEnded(
                         other.id(),
                         new BackendUnavailableException(
-                                "The session ended while the claim waited, so its place in the queue is gone; acquire"
-                                        + " again to stand at the end. name=" + name.value() + " session=" + other.id(),
+                                "The session ended while the claim was waiting, so it lost its place in the queue;"
+                                        + " acquire again to rejoin the queue. name=" + name.value() + " session="
+                                        + other.id(),
                                 null));
             }
         }
@@ -381,7 +382,7 @@ final class StoreAdapter implements BackendAdapter {
             throw e;
         } catch (RuntimeException e) {
             throw new BackendUnavailableException(
-                    "The backend failed in a way that it should not. name=" + name.value(), e);
+                    "The backend failed with an unexpected error. name=" + name.value(), e);
         }
     }
 

@@ -187,10 +187,11 @@ final class HeldLeadership implements Leadership {
     private void warnOfRunningBody() {
         Thread still = body;
         if (still != null) {
-            Throwable where = new Throwable("The body is here.");
+            Throwable where = new Throwable("Current stack trace of the leader's body.");
             where.setStackTrace(still.getStackTrace());
             ElectionFailureLogger.warn(
-                    "A body goes on after its lead has ended. Its candidate stands again when the body ends. election="
+                    "A leader's body is still running after its leadership ended; the candidate will rejoin the"
+                            + " election when the body returns. election="
                             + election.name(),
                     where);
         }
@@ -243,7 +244,7 @@ final class HeldLeadership implements Leadership {
             forgetInterrupt();
             return how;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("The end of a lead is no failure.", e);
+            throw new IllegalStateException("Internal error: the future of the leadership's end failed.", e);
         }
     }
 

@@ -45,13 +45,14 @@ final class LeaderAttachmentWriter {
     /** Attaches a value in place of the one before; returns when the place has it. */
     void publish(String published) {
         if (published.length() > LONGEST) {
-            throw new IllegalArgumentException("A leader publishes " + LONGEST + " characters at most. election="
+            throw new IllegalArgumentException(
+                    "A published value must have at most " + LONGEST + " characters. election="
                     + hold.name() + " length=" + published.length());
         }
         writing.lock();
         try {
             if (closed) {
-                throw new IllegalStateException("The leader has given up the lead. election=" + hold.name());
+                throw new IllegalStateException("The leader has given up the leadership. election=" + hold.name());
             }
             write(published);
         } finally {

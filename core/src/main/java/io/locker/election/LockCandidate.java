@@ -119,7 +119,8 @@ final class LockCandidate implements Candidate {
             DaemonThreads.start(
                     "locker-election-log",
                     () -> ElectionFailureLogger.warn(
-                            "A candidate cannot campaign, and keeps trying. election=" + election.name() + " candidate="
+                            "A candidate failed to run for election, and will retry. election=" + election.name()
+                                    + " candidate="
                                     + name(),
                             failure));
         }

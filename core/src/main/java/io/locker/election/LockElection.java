@@ -76,7 +76,7 @@ public final class LockElection implements Election {
     private Candidate start(String candidate, @Nullable Body body) {
         Objects.requireNonNull(candidate, "candidate");
         if (candidate.isBlank()) {
-            throw new IllegalArgumentException("A candidate needs a name that is not blank. election=" + name());
+            throw new IllegalArgumentException("The name of a candidate must not be blank. election=" + name());
         }
         return new LockCandidate(this, optionsOf(candidate), body).start();
     }
@@ -86,8 +86,8 @@ public final class LockElection implements Election {
             return options.purpose(candidate);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "The name of a candidate has at most 200 characters, no control characters, and no half of a"
-                            + " surrogate pair. election=" + name() + " length=" + candidate.length(),
+                    "The name of a candidate must have at most 200 characters, without control characters or unpaired"
+                            + " surrogates. election=" + name() + " length=" + candidate.length(),
                     e);
         }
     }

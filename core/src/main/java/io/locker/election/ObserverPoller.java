@@ -84,7 +84,7 @@ final class ObserverPoller {
         }
         if (warnings.tryAcquire(settings.time().nanos())) {
             ElectionFailureLogger.warn(
-                    "An observer cannot read its election, and keeps trying. election="
+                    "An observer failed to read the state of the election, and will retry. election="
                             + batch.get(0).name(),
                     failure);
         }

@@ -357,7 +357,7 @@ public final class ClientHold implements HoldListener {
         if (update instanceof ClaimUpdate.Failed failed) {
             throw LockFailureTranslator.about(fields(), failed.why());
         }
-        throw ended("The store no longer knows the grant.");
+        throw ended("The backend no longer has the grant.");
     }
 
     Release release() {
@@ -393,7 +393,8 @@ public final class ClientHold implements HoldListener {
         if (update == null) {
             handle.holdEnded(this, null);
             throw new OutcomeUnknownException(
-                    "The backend did not answer the release in time; it is tried again in the background. " + fields(),
+                    "The backend did not respond to the release in time; the client will retry in the background. "
+                            + fields(),
                     null);
         }
         if (update instanceof ClaimUpdate.Released released && released.found()) {
@@ -427,7 +428,7 @@ public final class ClientHold implements HoldListener {
         Loss.Reason reason = handle.session().isOver() ? Loss.Reason.EXPIRED : Loss.Reason.BROKEN;
         Loss reported = update instanceof ClaimUpdate.Lost lost
                 ? new Loss(lost.reason(), name(), token, lost.detail())
-                : new Loss(reason, name(), token, "The store no longer knows the grant.");
+                : new Loss(reason, name(), token, "The backend no longer has the grant.");
         if (state.compareAndSet(State.RELEASED, State.LOST)) {
             loss = reported;
             notifications.tellLoss(reported);

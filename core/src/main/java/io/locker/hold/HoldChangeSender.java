@@ -63,7 +63,7 @@ public final class HoldChangeSender {
     public ClaimUpdate answerTo(LockOperation operation) {
         ClaimUpdate update = sendAndAwait(operation);
         if (update == null) {
-            throw new OutcomeUnknownException("The backend did not answer in time. " + hold.fields(), null);
+            throw new OutcomeUnknownException("The backend did not respond in time. " + hold.fields(), null);
         }
         if (update instanceof ClaimUpdate.Failed failed) {
             throw LockFailureTranslator.about(hold.fields(), failed.why());
@@ -72,7 +72,7 @@ public final class HoldChangeSender {
             throw LockFailureTranslator.refused(hold.name(), refused.refusal());
         }
         if (update instanceof ClaimUpdate.Lost || update instanceof ClaimUpdate.Released) {
-            throw hold.ended("The store no longer knows the grant.");
+            throw hold.ended("The backend no longer has the grant.");
         }
         return update;
     }

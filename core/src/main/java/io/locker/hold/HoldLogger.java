@@ -83,9 +83,11 @@ final class HoldLogger {
     void awaitedBy(Thread waiting) {
         AcquiringThread holder = acquirer;
         if (holder != null && holder.id == waiting.getId()) {
-            write("A thread waits for a lock that it has taken itself.", " waiting=" + waiting.getName());
+            write("A thread is waiting for a lock that it acquired itself.", " waiting=" + waiting.getName());
         } else if (waiterWritten.compareAndSet(false, true)) {
-            write("A thread waits long for a lock that its own process holds.", " waiting=" + waiting.getName());
+            write(
+                    "A thread has been waiting a long time for a lock that its own process holds.", " waiting="
+                            + waiting.getName());
         }
     }
 

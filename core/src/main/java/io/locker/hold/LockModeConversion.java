@@ -65,7 +65,8 @@ final class LockModeConversion {
         try {
             if (mode.compareTo(hold.mode()) <= 0 || hold.isPermits()) {
                 throw new NotPermittedException(
-                        "A downgrade must lead to a weaker mode of a lock. " + hold.fields() + " from=" + hold.mode()
+                        "A downgrade must be to a weaker mode, and is not possible for semaphore permits. "
+                                + hold.fields() + " from=" + hold.mode()
                                 + " to=" + mode,
                         null);
             }
@@ -85,7 +86,7 @@ final class LockModeConversion {
     private void refuseUnlessUpgradable() {
         if (hold.mode() != LockMode.UPDATE) {
             throw new NotPermittedException(
-                    "Only a hold in mode UPDATE can become exclusive. " + hold.fields() + " mode=" + hold.mode(), null);
+                    "Only a hold in mode UPDATE can be upgraded. " + hold.fields() + " mode=" + hold.mode(), null);
         }
     }
 

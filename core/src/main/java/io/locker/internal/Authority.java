@@ -68,7 +68,8 @@ public final class Authority {
         }
         if (credentials.user().isEmpty()) {
             throw new IllegalArgumentException(
-                    "A password from a file or a supplier needs a user in the address, as in user@host. address="
+                    "The address must include a user, as in user@host, if the password comes from a file or a"
+                            + " supplier. address="
                             + uri);
         }
         return Optional.of(new Credentials(credentials.user(), null, source));

@@ -105,7 +105,8 @@ public final class CertificateExaminer {
         } catch (IOException | GeneralSecurityException e) {
             if (recorder.chain.isEmpty()) {
                 checkup.notChecked(
-                        Check.CERTIFICATE, "The server showed no certificate. server=" + server + " detail=" + e);
+                        Check.CERTIFICATE,
+                        "The server did not present a certificate. server=" + server + " detail=" + e);
             }
         }
         if (!recorder.chain.isEmpty()) {
@@ -131,7 +132,8 @@ public final class CertificateExaminer {
             examination.accept(Pem.certificates(Files.readAllBytes(file)));
         } catch (IOException | IllegalArgumentException e) {
             checkup.notChecked(
-                    Check.CERTIFICATE, "The parameter names no readable file of certificates. parameter=" + parameter);
+                    Check.CERTIFICATE,
+                    "The parameter does not name a readable certificate file. parameter=" + parameter);
         }
     }
 

@@ -57,7 +57,8 @@ public final class RevisionCatchUp {
             System.getLogger(RevisionCatchUp.class.getName())
                     .log(
                             Level.WARNING,
-                            "The store has lost data. This client changes no lock until the revision has caught up."
+                            "The store has lost data; this client will not change any lock until the revision has"
+                                    + " caught up."
                                     + fields(revision, seen + MARGIN));
         }
     }

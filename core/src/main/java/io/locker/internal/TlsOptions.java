@@ -85,7 +85,7 @@ public final class TlsOptions {
         }
         if (PARAMETERS.stream().anyMatch(uri.parameters()::containsKey)) {
             throw new IllegalArgumentException(
-                    "The parameters ca, cert and key need TLS; write " + tlsScheme + "://. address=" + uri);
+                    "The parameters ca, cert and key require TLS; use " + tlsScheme + "://. address=" + uri);
         }
         return null;
     }
@@ -112,7 +112,7 @@ public final class TlsOptions {
             }
             if (warned.compareAndSet(false, true)) {
                 System.getLogger(TlsOptions.class.getName())
-                        .log(Level.WARNING, "The client keeps its previous certificates. " + e.getMessage());
+                        .log(Level.WARNING, "The client will keep using its previous certificates. " + e.getMessage());
             }
         }
         return last.loaded();
@@ -152,7 +152,7 @@ public final class TlsOptions {
     }
 
     private static BackendUnavailableException unusable(String fields, Exception cause) {
-        return BackendUnavailableException.lasting("A file for TLS cannot be read. " + fields, cause);
+        return BackendUnavailableException.lasting("A TLS file cannot be read. " + fields, cause);
     }
 
     @Override

@@ -262,7 +262,8 @@ final class ClaimLoop {
         try {
             outcomes = WorkFormat.outcomes(result);
             if (outcomes.size() != operations.size()) {
-                throw new IllegalArgumentException("The number of outcomes is wrong. count=" + outcomes.size());
+                throw new IllegalArgumentException(
+                        "The number of outcomes does not match the number of operations. count=" + outcomes.size());
             }
         } catch (IllegalArgumentException e) {
             retryOrFail(operations, new OutcomeUnknownException("The holder's response cannot be read.", e));
@@ -296,7 +297,7 @@ final class ClaimLoop {
 
     private RuntimeException closed() {
         return new BackendUnavailableException(
-                "The client was closed while the operation waited; call drain before close. name="
+                "The client was closed while the operation was waiting; call drain before close. name="
                         + queue.name().value(),
                 null);
     }
@@ -322,7 +323,7 @@ final class ClaimLoop {
         giveUp(one);
         if (queue.mayBeApplied(one)) {
             return new OutcomeUnknownException(
-                    "The operation was not answered in time; it may have been applied, or may be later. name="
+                    "The operation timed out; it may have been applied, or may still be applied. name="
                             + queue.name().value() + " operation=" + one.id(),
                     why);
         }

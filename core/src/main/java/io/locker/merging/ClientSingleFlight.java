@@ -74,7 +74,8 @@ final class ClientSingleFlight<T> implements SingleFlight<T> {
         return text.length() <= MergeOptions.MAX_TEXT && WorkFormat.isWhole(text)
                 ? OperationOutcome.result(text)
                 : OperationOutcome.failure(
-                        "The result is too long, or has half a surrogate pair; return where it is stored. length="
+                        "The result is too long or contains an unpaired surrogate; store it elsewhere and return a"
+                                + " reference. length="
                                 + text.length() + " limit=" + MergeOptions.MAX_TEXT);
     }
 }

@@ -60,7 +60,8 @@ final class EncodedOperation {
                     "The result of an operation is too long. length=" + result.length() + " limit=" + longestResult);
         }
         if (!WorkFormat.isWhole(result)) {
-            throw new IllegalArgumentException("The result of an operation has half a surrogate pair. operation=" + id);
+            throw new IllegalArgumentException(
+                    "The result of an operation must not contain an unpaired surrogate. operation=" + id);
         }
         outcome = OperationOutcome.result(result);
     }

@@ -210,14 +210,14 @@ public final class MergePointRegistry {
         }
         if (!WorkFormat.isWhole(text)) {
             throw new IllegalArgumentException(
-                    "An operation must not contain half a surrogate pair. name=" + name.value());
+                    "An operation must not contain an unpaired surrogate. name=" + name.value());
         }
     }
 
     private static long nanos(@Nullable Duration longest) {
         if (longest != null && (longest.compareTo(Duration.ofMillis(1)) < 0 || longest.toDays() > 3650)) {
             throw new IllegalArgumentException(
-                    "The time to wait is 1 ms at least and ten years at most. timeout=" + longest);
+                    "The timeout must be between 1 ms and ten years. timeout=" + longest);
         }
         return longest == null ? 0 : longest.toNanos();
     }

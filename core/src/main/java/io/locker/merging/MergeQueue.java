@@ -62,7 +62,7 @@ final class MergeQueue {
                 return null;
             }
             if (open.size() >= work.mostWaiting()) {
-                throw new LimitReachedException("Too many operations of this client wait. name=" + name.value()
+                throw new LimitReachedException("This client has too many waiting operations. name=" + name.value()
                         + " waiting=" + open.size() + " limit=" + work.mostWaiting());
             }
             OperationId id = new OperationId(context.client(), context.numbers().incrementAndGet());
@@ -226,7 +226,8 @@ final class MergeQueue {
                 .completeExceptionally(
                         mayBeApplied(one)
                                 ? new OutcomeUnknownException(
-                                        "The operation may have been applied, or may be later. name=" + name.value()
+                                        "The operation may have been applied, or may still be applied. name="
+                                                + name.value()
                                                 + " operation=" + one.id(),
                                         why)
                                 : why);

@@ -149,7 +149,8 @@ final class MergeTurn {
 
     private void runAndEnd(Runnable work) {
         String fields = " name=" + queue.name().value();
-        RuntimeException why = new BackendUnavailableException("The turn was lost." + fields, null);
+        RuntimeException why = new BackendUnavailableException(
+                "The lock was lost while the client was applying operations." + fields, null);
         try {
             work.run();
             // The release must not overtake results, or the next holder would repeat their work.

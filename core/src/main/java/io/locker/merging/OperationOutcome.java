@@ -33,7 +33,7 @@ record OperationOutcome(Kind kind, String text, @Nullable Throwable cause) {
                     return kind;
                 }
             }
-            throw new IllegalArgumentException("This is not the outcome of an operation. length=" + text.length());
+            throw new IllegalArgumentException("The text is not a valid operation outcome. length=" + text.length());
         }
     }
 

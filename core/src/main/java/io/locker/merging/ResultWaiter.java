@@ -121,7 +121,8 @@ record ResultWaiter(
         LockName name = loop.queue().name();
         if (outcome.kind() == OperationOutcome.Kind.UNKNOWN) {
             throw new OutcomeUnknownException(
-                    "The worker does not know whether the operation was applied. name=" + name.value() + " reason="
+                    "The worker could not determine whether the operation was applied. name=" + name.value()
+                            + " reason="
                             + outcome.text(),
                     outcome.cause());
         }

@@ -121,7 +121,7 @@ final class WorkFormat {
         long number() {
             long number = Long.parseLong(word());
             if (number < 0) {
-                throw new IllegalArgumentException("The work of a claim has a number below 0. at=" + next);
+                throw new IllegalArgumentException("The work of a claim contains a negative number. at=" + next);
             }
             return number;
         }
@@ -129,7 +129,7 @@ final class WorkFormat {
         String text() {
             long length = number();
             if (length > text.length() - next) {
-                throw new IllegalArgumentException("The work of a claim is cut off. at=" + next);
+                throw new IllegalArgumentException("The work of a claim is truncated. at=" + next);
             }
             int from = next;
             next += (int) length;

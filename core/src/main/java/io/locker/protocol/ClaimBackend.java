@@ -69,7 +69,7 @@ interface ClaimBackend<C extends ProcessWideClaim> {
     default @Nullable LockException whyNotAgain(C claim) {
         return claim.asked.carriesWork()
                 ? new OutcomeUnknownException(
-                        "The claim is not where it was sent, and a holder may have done its work. " + claim.fields(),
+                        "The backend no longer has the claim, and a holder may have done its work. " + claim.fields(),
                         null)
                 : null;
     }

@@ -100,7 +100,7 @@ public sealed interface ClaimUpdate {
          * @return the refusal
          */
         public static Refused tooManyWait(ClaimId id, long limit) {
-            String detail = "Too many claims wait in this process. limit=" + limit;
+            String detail = "Too many claims are waiting in this process. limit=" + limit;
             return new Refused(id, new Reply.Refused(Reply.Refusal.LIMIT_REACHED, detail));
         }
     }
@@ -166,7 +166,7 @@ public sealed interface ClaimUpdate {
         public static Lost notFound(ClaimId id, Reply reply) {
             String detail = reply instanceof Reply.Broken broken
                     ? BY_FORCE + " by=" + broken.by() + " why=" + broken.reason()
-                    : "The backend no longer knows the grant.";
+                    : "The backend no longer has the grant.";
             return new Lost(id, Loss.Reason.BROKEN, detail);
         }
     }

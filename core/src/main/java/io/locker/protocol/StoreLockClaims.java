@@ -165,11 +165,11 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     public @Nullable LockException whyNotAgain(StoreClaim claim) {
         if (claim.waitMode == LockOperation.WaitMode.TICKET && claim.number != 0) {
             return new BackendUnavailableException(
-                    "The place in the queue is gone; draw another ticket. " + claim.fields(), null);
+                    "The ticket has lost its place in the queue; take another ticket. " + claim.fields(), null);
         }
         return claim.sent > MAX_RESENDS
                 ? new OutcomeUnknownException(
-                        "The store forgets the claim each time it is sent. " + claim.fields(), null)
+                        "The store lost the claim each time it was sent. " + claim.fields(), null)
                 : super.whyNotAgain(claim);
     }
 
@@ -292,7 +292,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             giveUp(
                     claim,
                     new BackendUnavailableException(
-                            "The store's fencing tokens have gone back, so the client refused the grant; after a"
+                            "The store's fencing tokens have decreased, so the client refused the grant; after a"
                                     + " restore, raise its revisions as the backend's documentation describes. "
                                     + claim.fields() + " token=" + token + " earlierToken=" + required,
                             null));

@@ -105,12 +105,12 @@ public final class LogEntryCodec {
     private static void checkVersion(LineCodec.Reader first) {
         String magic = first.word();
         if (!magic.equals(MAGIC)) {
-            throw new IllegalArgumentException("It was not written by this version of Locker. begins=" + magic);
+            throw new IllegalArgumentException("The entry was not written by this version of Locker. begins=" + magic);
         }
         long version = first.number();
         if (version != VERSION) {
             throw new IllegalArgumentException(
-                    "It was written by another version of Locker. version=" + version + " known=" + VERSION);
+                    "The entry was written by another version of Locker. version=" + version + " known=" + VERSION);
         }
     }
 
@@ -183,7 +183,7 @@ public final class LogEntryCodec {
                         in.word().equals("queue"));
             case "settle" -> new Command.Settle(request(in), in.id(), results(in));
             case "attach" -> attach(request(in), in);
-            default -> throw new IllegalArgumentException("There is no such command in this version. command=" + kind);
+            default -> throw new IllegalArgumentException("This version does not support the command. command=" + kind);
         };
     }
 

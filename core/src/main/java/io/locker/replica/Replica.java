@@ -111,12 +111,12 @@ public final class Replica {
 
     private static void checkVersion(LineCodec.Reader head) {
         if (!head.word().equals(MAGIC)) {
-            throw new IllegalArgumentException("It was not written by Locker.");
+            throw new IllegalArgumentException("The snapshot was not written by Locker.");
         }
         long version = head.number();
         if (version != VERSION) {
             throw new IllegalArgumentException(
-                    "It was written by another version of Locker. version=" + version + " known=" + VERSION);
+                    "The snapshot was written by another version of Locker. version=" + version + " known=" + VERSION);
         }
     }
 
@@ -227,7 +227,7 @@ public final class Replica {
 
     private void checkDigest(long said, long own) {
         if (said != own) {
-            throw new DivergedException("The table of this participant differs from that of the others. said="
+            throw new DivergedException("This client's lock table differs from that of the other clients. said="
                     + Long.toHexString(said) + " own=" + Long.toHexString(own) + " index=" + index + " marks="
                     + digests.keySet());
         }

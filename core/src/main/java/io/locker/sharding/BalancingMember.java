@@ -81,7 +81,7 @@ final class BalancingMember implements ShardMember {
                     pause(balance());
                 } catch (RuntimeException failure) {
                     if (!isLeaving()) {
-                        warnings.warn("A member cannot balance its shards, and keeps trying.", null, failure);
+                        warnings.warn("A member failed to balance its shards, and will retry.", null, failure);
                     }
                     pause(RetryPolicy.isRefusal(failure) ? RetryPolicy.PAUSE_AFTER_REFUSAL.toNanos() : interval);
                 }
@@ -100,7 +100,7 @@ final class BalancingMember implements ShardMember {
         held.trimTo(Integer.MAX_VALUE); // Reports losses even if the following requests fail.
         int rank = refreshMembers();
         if (rank < 0) {
-            warnings.warn("A member does not hold the group's lock of members, and keeps trying.", null, null);
+            warnings.warn("A member does not hold the group's membership lock, and will retry.", null, null);
             releaseMembership();
             return interval;
         }
@@ -192,7 +192,8 @@ final class BalancingMember implements ShardMember {
     private void abandonShards() {
         releaseMembership();
         held.abandon();
-        warnings.warn("A shard listener does not return, so the member has released all its shards.", null, null);
+        warnings.warn(
+                "A shard listener did not return in time, so the member has released all its shards.", null, null);
     }
 
     private void releaseMembership() {

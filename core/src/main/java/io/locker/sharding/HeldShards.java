@@ -125,7 +125,7 @@ final class HeldShards {
             callback.call(shard);
             return true;
         } catch (Throwable failure) {
-            warnings.warn("A shard listener failed, so the member releases the shard.", shard.name(), failure);
+            warnings.warn("A shard listener failed, so the member is releasing the shard.", shard.name(), failure);
             return false;
         } finally {
             running = null;

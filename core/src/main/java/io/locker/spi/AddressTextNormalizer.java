@@ -104,7 +104,7 @@ final class AddressTextNormalizer {
         }
         return url.startsWith("sqlite:")
                 ? "name a directory, as in file:/var/lib/app/locks"
-                : "of the SQL databases, postgresql://host/db, mysql://host/db and file:/directory keep locks";
+                : "the supported SQL backends are postgresql://host/db, mysql://host/db and file:/directory";
     }
 
     /** Rejects an address whose location, the part between scheme and parameters, is malformed. */

@@ -62,7 +62,7 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
         int colon = text.indexOf(':');
         if (colon <= 0 || !text.substring(0, colon).matches("[A-Za-z][A-Za-z0-9+.-]*")) {
             throw new IllegalArgumentException(
-                    "An address begins with a scheme and a colon, such as file: or postgresql://host/db. address="
+                    "An address must begin with a scheme and a colon, such as file: or postgresql://host/db. address="
                             + AddressRedactor.unparsed(text));
         }
         int question = text.indexOf('?', colon);
@@ -163,7 +163,8 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
         for (String key : parameters.keySet()) {
             if (!known.contains(key)) {
                 throw new IllegalArgumentException(
-                        "The address has a parameter that this backend does not know. " + describeUnknown(key, known));
+                        "The address has a parameter that this backend does not support. "
+                                + describeUnknown(key, known));
             }
         }
     }

@@ -164,8 +164,8 @@ public final class Checkup {
         } else {
             finding(
                     Check.CLOCK,
-                    "The server's clock differs from this machine's; if the server's is wrong, a failover or a"
-                            + " correction makes it jump." + fields,
+                    "The server's clock differs from this machine's; if the server's clock is inaccurate, a failover"
+                            + " or a correction will make it jump." + fields,
                     weakens,
                     "Synchronize this machine, the server and its replicas by NTP, and correct a server's clock"
                             + " gradually.");
@@ -190,13 +190,17 @@ public final class Checkup {
         Duration left = Duration.between(now, end);
         String fields = " " + source + " subject=\"" + first.getSubjectX500Principal() + "\" expires=" + end;
         if (left.isNegative()) {
-            finding(Check.CERTIFICATE, "A certificate has expired." + fields, Guarantee.PROGRESS, "Renew it.");
+            finding(
+                    Check.CERTIFICATE,
+                    "A certificate has expired." + fields,
+                    Guarantee.PROGRESS,
+                    "Renew the certificate.");
         } else if (left.compareTo(RENEW_WITHIN) < 0) {
             finding(
                     Check.CERTIFICATE,
                     "A certificate expires soon." + fields,
                     Guarantee.PROGRESS,
-                    "Renew it within " + DurationText.of(left) + ".");
+                    "Renew the certificate within " + DurationText.of(left) + ".");
         } else if (chain.stream().anyMatch(one -> one.getNotBefore().toInstant().isAfter(now))) {
             finding(
                     Check.CERTIFICATE,

@@ -84,7 +84,8 @@ public final class DocumentCache {
         try {
             return resolve(name, known, answer).orElseGet(readWhole);
         } catch (LockException e) {
-            throw new OutcomeUnknownException("The lock could not be read after a post. name=" + name.value(), e);
+            throw new OutcomeUnknownException(
+                    "The request was stored, but the lock could not be read afterwards. name=" + name.value(), e);
         }
     }
 

@@ -85,7 +85,7 @@ final class CommandExecutor implements Command.Handler<Reply> {
     @Override
     public Reply raiseTokens(Command.RaiseTokens command) {
         if (command.micros() > LockTable.MAX_TOKEN_COUNTER) {
-            return Reply.limitReached("The counter of tokens would be too great.", command.micros());
+            return Reply.limitReached("The token counter would exceed its maximum.", command.micros());
         }
         return Reply.DONE;
     }

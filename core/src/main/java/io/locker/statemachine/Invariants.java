@@ -31,10 +31,16 @@ public final class Invariants {
         checkQueue(lock);
         checkUpgrade(lock);
         if (lock.isFree()) {
-            require(lock.attached == null || lock.attached.until() != 0, "A free lock keeps a value for ever.", lock);
+            require(
+                    lock.attached == null || lock.attached.until() != 0,
+                    "A free lock has an attached value without an expiry time.",
+                    lock);
         }
         if (lock.isIdle()) {
-            require(lock.drawn == 0 && lock.attached == null, "An idle lock remembers something.", lock);
+            require(
+                    lock.drawn == 0 && lock.attached == null,
+                    "An idle lock still has a queue number or an attached value.",
+                    lock);
         }
     }
 
@@ -47,9 +53,9 @@ public final class Invariants {
     public static void check(LockTable table) {
         for (LockState lock : table.locks.all()) {
             check(lock);
-            require(!lock.isIdle(), "An idle lock takes space.", lock);
+            require(!lock.isIdle(), "An idle lock is still in the table.", lock);
             long next = table.locks.schedule().getOrDefault(lock.name(), 0L);
-            require(next == lock.nextChange(), "What time will change is not scheduled.", lock);
+            require(next == lock.nextChange(), "The lock's next timed change is not scheduled.", lock);
             lock.claims().forEach(id -> checkPlace(id, lock, table));
             lock.grants().forEach(grant -> checkGrant(grant, lock, table));
             lock.queue().forEach(claim -> checkWaiter(claim, lock, table));
@@ -57,13 +63,14 @@ public final class Invariants {
         List<LockName> sorted =
                 table.locks.all().stream().map(LockView::name).sorted().toList();
         if (!table.names("", "", Integer.MAX_VALUE).equals(sorted)) {
-            throw new IllegalStateException("The locks are listed under other names than they have. names=" + sorted);
+            throw new IllegalStateException("The listed names do not match the locks in the table. names=" + sorted);
         }
         for (OpenSessions.Session session : table.sessions.all()) {
             session.places().forEach((number, names) -> {
                 ClaimId id = new ClaimId(session.id, number);
                 if (names.stream().map(table.locks::open).allMatch(lock -> lock.isDoneWith(id))) {
-                    throw new IllegalStateException("A session has a claim that is nowhere. claim=" + id);
+                    throw new IllegalStateException(
+                            "A session has a claim that none of its locks contains. claim=" + id);
                 }
             });
         }
@@ -78,13 +85,13 @@ public final class Invariants {
     }
 
     private static void checkGrant(Grant grant, LockState lock, LockTable table) {
-        require(!grant.isOpen(), "A grant of a table is open.", lock);
+        require(!grant.isOpen(), "A grant in the table has no token.", lock);
         require(grant.token() / FencingToken.STEP <= table.grants(), "A token is above the counter.", lock);
         for (LockName name : grant.claim().together()) {
             Grant other = table.locks.open(name).holders.grant(grant.claim().id());
             require(
                     other != null && other.token() == grant.token(),
-                    "A claim holds some of its locks only. claim="
+                    "A claim holds only some of its locks. claim="
                             + grant.claim().id(),
                     lock);
         }
@@ -94,10 +101,10 @@ public final class Invariants {
         boolean next = lock.isNext(claim);
         for (LockName name : claim.together()) {
             LockState other = table.locks.open(name);
-            require(other.queue.get(claim.id()) != null, "A claim waits for some of its locks only.", lock);
+            require(other.queue.get(claim.id()) != null, "A claim is waiting for only some of its locks.", lock);
             next = next && other.isNext(claim);
         }
-        require(!next, "A claim that could be granted is forgotten. claim=" + claim.id(), lock);
+        require(!next, "A claim that could be granted is still waiting. claim=" + claim.id(), lock);
     }
 
     private static void checkHolders(LockView lock) {
@@ -112,12 +119,18 @@ public final class Invariants {
             permits += demand.permits();
             require(demand.limit() == lock.limit(), "The claims disagree on the number of permits.", lock);
         }
-        require(exclusive <= 1, "Two hold it exclusively.", lock);
-        require(exclusive == 0 || update + shared == 0, "Others hold it beside an exclusive holder.", lock);
-        require(update <= 1, "Two hold it for update.", lock);
-        require(permits <= Math.max(0, lock.holders.limit()), "More permits are out than there are.", lock);
+        require(exclusive <= 1, "The lock has more than one exclusive holder.", lock);
+        require(
+                exclusive == 0 || update + shared == 0,
+                "The lock has both an exclusive holder and other holders.",
+                lock);
+        require(update <= 1, "The lock has more than one holder in update mode.", lock);
+        require(
+                permits <= Math.max(0, lock.holders.limit()),
+                "The granted permits exceed the semaphore's limit.",
+                lock);
         String taken = exclusive + "+" + update + "+" + shared + " " + permits + "/" + lock.holders.limit();
-        require(taken.equals(lock.holders.taken()), "The counts are not those of the holders.", lock);
+        require(taken.equals(lock.holders.taken()), "The recorded counts do not match the holders.", lock);
     }
 
     private static List<Demand> demands(LockView lock) {
@@ -143,19 +156,25 @@ public final class Invariants {
         long number = 0;
         LockView.@Nullable Waiter last = null;
         for (LockView.Waiter waiter : lock.queue.all()) {
-            require(waiter.number() > number, "The queue is not in the order of its numbers.", lock);
-            require(waiter.claim().demand().limit() == lock.limit(), "Claims of two kinds wait.", lock);
+            require(waiter.number() > number, "The queue is not sorted by queue number.", lock);
+            require(
+                    waiter.claim().demand().limit() == lock.limit(),
+                    "The waiting claims disagree on the number of permits.",
+                    lock);
             number = waiter.number();
             last = waiter;
         }
         require(
                 last == null || lock.queue.inFrontOf(last) == lock.queue.size() - 1,
-                "The last in the queue does not stand behind all others.",
+                "The position of the last waiter does not match the length of the queue.",
                 lock);
-        require(number <= lock.drawn, "A number was not drawn.", lock);
+        require(number <= lock.drawn, "A waiter has a queue number that was never issued.", lock);
         LockView.Waiter head = lock.head();
         if (head != null && lock.upgrading == null && head.claim().together().isEmpty()) {
-            require(!lock.holders.admit(head.claim().demand()), "The head of the queue is forgotten.", lock);
+            require(
+                    !lock.holders.admit(head.claim().demand()),
+                    "The first waiter could be granted the lock but is still waiting.",
+                    lock);
         }
     }
 
@@ -165,12 +184,12 @@ public final class Invariants {
             return;
         }
         Grant grant = lock.holders.grant(id);
-        require(grant != null, "A claim that holds nothing waits to become exclusive.", lock);
+        require(grant != null, "A claim is waiting for an upgrade without holding the lock.", lock);
         require(
                 grant != null && grant.claim().demand().mode() == LockMode.UPDATE,
-                "A hold that is not for update waits to become exclusive.",
+                "A hold that is not in update mode is waiting for an upgrade.",
                 lock);
-        require(!lock.holders.isAlone(id), "A hold that could become exclusive is forgotten.", lock);
+        require(!lock.holders.isAlone(id), "A hold that could be upgraded is still waiting.", lock);
     }
 
     private static void require(boolean holds, String sentence, LockView lock) {

@@ -194,7 +194,8 @@ public final class LockDocumentCodec {
             case "result" -> out.id(ids.apply(in.id())).field("text", in.text("text"));
             case "broken" -> out.id(ids.apply(in.id())).broken(in.broken());
             case "value" -> out.attached(in.attached());
-            default -> throw new IllegalArgumentException("This version does not support the fact. fact=" + kind);
+            default -> throw new IllegalArgumentException(
+                    "The document has a line that this version does not support. fact=" + kind);
         }
         in.end();
         out.end();
@@ -230,7 +231,8 @@ public final class LockDocumentCodec {
                 case "result" -> lock.note(newId(reader.id()), new Reply.Settled(reader.text("text")));
                 case "broken" -> lock.note(newId(reader.id()), reader.broken());
                 case "value" -> lock.attached = reader.attached();
-                default -> throw new IllegalArgumentException("This version does not support the fact. fact=" + kind);
+                default -> throw new IllegalArgumentException(
+                        "The document has a line that this version does not support. fact=" + kind);
             }
         }
 
@@ -266,7 +268,7 @@ public final class LockDocumentCodec {
             newId(waiter.claim().id());
             checkKind(waiter.claim().demand());
             if (waiter.number() <= lastNumber || waiter.number() > lock.drawn) {
-                throw new IllegalArgumentException("A claim's number is out of order or was never drawn. claim="
+                throw new IllegalArgumentException("A claim's number is out of order or was never issued. claim="
                         + waiter.claim().id() + " number=" + waiter.number());
             }
             lastNumber = waiter.number();

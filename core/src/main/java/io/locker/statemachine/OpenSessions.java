@@ -100,7 +100,8 @@ final class OpenSessions {
             if (request.number() <= done) {
                 return new Reply.Refused(
                         Refusal.STALE,
-                        "The client is done with this request. number=" + request.number() + " done=" + done);
+                        "The client has already acknowledged this request. number=" + request.number() + " done="
+                                + done);
             }
             Reply remembered = replies.get(request.number());
             if (remembered != null) {
@@ -109,7 +110,7 @@ final class OpenSessions {
             if (replies.size() >= limits.session().replies()) {
                 return new Reply.Refused(
                         Refusal.LIMIT_REACHED,
-                        "The session has too many replies it is not done with. replies=" + replies.size() + " limit="
+                        "The session has too many unacknowledged replies. replies=" + replies.size() + " limit="
                                 + limits.session().replies());
             }
             Reply reply = application.get();
@@ -191,7 +192,7 @@ final class OpenSessions {
         Session session = sessions.get(request.session());
         if (session == null) {
             return new Reply.Refused(
-                    Refusal.SESSION_ENDED, "There is no such session (any more). session=" + request.session());
+                    Refusal.SESSION_ENDED, "The session has ended or never existed. session=" + request.session());
         }
         session.giveSignOfLife(now);
         if (!claim.session().equals(session.id)) {

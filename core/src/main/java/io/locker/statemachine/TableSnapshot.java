@@ -420,14 +420,14 @@ public final class TableSnapshot {
 
         private LockTable table() {
             if (table == null) {
-                throw new IllegalArgumentException("The clock is missing.");
+                throw new IllegalArgumentException("The snapshot's clock line is missing.");
             }
             return table;
         }
 
         LockTable build() {
             if (!complete) {
-                throw new IllegalArgumentException("The end is missing.");
+                throw new IllegalArgumentException("The snapshot's end line is missing.");
             }
             LockTable built = table();
             built.locks.list();

@@ -332,14 +332,14 @@ public final class LogParticipant {
     private void beginAgain(long now) {
         if (!member.beginAgain(now)) {
             stop(
-                    new DivergedException("The log has another entry where its newest snapshot was taken. index="
+                    new DivergedException("The log's newest snapshot does not match the entry at its index. index="
                             + member.replica().index()),
                     now);
         }
     }
 
     private void stop(RuntimeException why, long now) {
-        String stopped = "This participant takes no part any more: " + why.getMessage();
+        String stopped = "This client has stopped following the log: " + why.getMessage();
         member.stop(stopped, now);
         stoppedSessions.addAll(requests.sessions());
         claims.stop(stopped);

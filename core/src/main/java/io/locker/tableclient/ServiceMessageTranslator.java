@@ -178,7 +178,7 @@ public final class ServiceMessageTranslator {
         return new BackendResponse.Failed(
                 answer instanceof Failed failed
                         ? failed.why()
-                        : new OutcomeUnknownException("The service said something else.", null));
+                        : new OutcomeUnknownException("The lock server sent an unexpected response.", null));
     }
 
     /**

@@ -402,7 +402,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     static LockException told(boolean maybeDone, LockException why) {
         return maybeDone && why.effect() == LockException.Effect.NOTHING_CHANGED
                 ? new OutcomeUnknownException(
-                        "The backend failed, and may have carried out the request before that.", why)
+                        "The backend failed, but may already have executed the request.", why)
                 : why;
     }
 

@@ -28,14 +28,14 @@ final class TokenFloor {
         if (table.grants() >= highest) {
             return List.of();
         }
-        warning = "The log has lost entries, so this client raises its token counter. revision=" + table.grants()
+        warning = "The log has lost entries, so this client is raising the token counter. revision=" + table.grants()
                 + " seen=" + highest;
         return List.of(new Command.RaiseTokens(Math.min(highest + MARGIN, LockTable.MAX_TOKEN_COUNTER)));
     }
 
     /** Returns the error for a grant that must not be handed out. */
     BackendUnavailableException reject(LockName name, long revision, boolean lasting) {
-        String message = "The backend's tokens have fallen, so the grant was rejected; see \"After a loss of data\""
+        String message = "The backend's tokens have decreased, so the grant was rejected; see \"After a loss of data\""
                 + " on the backend's page. name=" + name.value() + " revision=" + revision + " seen=" + highest;
         warning = message;
         return lasting

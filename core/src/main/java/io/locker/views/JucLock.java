@@ -129,7 +129,7 @@ public final class JucLock implements ReentrantDistributedLock {
         refuseIfLost(entry.hold);
         if (readerWantsToWrite()) {
             throw new IllegalMonitorStateException(
-                    "A reader would wait for itself; unlock the read lock before taking the write lock. name="
+                    "A thread that holds the read lock cannot acquire the write lock; unlock the read lock first. name="
                             + lock.name().value());
         }
         count(entry, 1);

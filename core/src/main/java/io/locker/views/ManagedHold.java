@@ -26,8 +26,8 @@ public record ManagedHold(Hold hold, @Nullable Leadership leadership) implements
 
     private IllegalStateException refused() {
         String sentence = leadership == null
-                ? "The hold of a worker belongs to its merge point."
-                : "The hold of a leader belongs to its election.";
+                ? "A worker's hold is managed by its merge point and does not support this operation."
+                : "A leader's hold is managed by its election and does not support this operation.";
         return new IllegalStateException(sentence + " name=" + name() + " token=" + token());
     }
 

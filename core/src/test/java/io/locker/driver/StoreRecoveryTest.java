@@ -36,7 +36,7 @@ class StoreRecoveryTest {
             for (String name : List.of("job", "other")) {
                 assertThatThrownBy(() -> locker.lock(name).tryAcquire())
                         .isInstanceOf(BackendUnavailableException.class)
-                        .hasMessageContaining("tokens have gone back");
+                        .hasMessageContaining("tokens have decreased");
             }
             await(() -> store.delegate.names("", "", 10).isEmpty());
 
@@ -66,7 +66,7 @@ class StoreRecoveryTest {
 
             await(() -> logged.size() >= 2);
             assertThat(logged.get(0)).contains("The certificate has expired.");
-            assertThat(logged.get(1)).contains("responds again");
+            assertThat(logged.get(1)).contains("is responding again");
         } finally {
             logger.setFilter(null);
         }

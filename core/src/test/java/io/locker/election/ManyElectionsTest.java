@@ -108,7 +108,7 @@ class ManyElectionsTest {
             assertThat(reasons)
                     .singleElement()
                     .asString()
-                    .contains("cannot campaign")
+                    .contains("failed to run for election")
                     .containsAnyOf("The store is silent.", "The session ended");
         } finally {
             logger.setFilter(null);

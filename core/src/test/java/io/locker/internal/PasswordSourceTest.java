@@ -125,6 +125,6 @@ final class PasswordSourceTest {
     void aBackendWithoutPasswordsRefusesASupplier() {
         assertThatThrownBy(() -> Locker.open("memory:", LockerOptions.defaults(), () -> "secret"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no password supplier");
+                .hasMessageContaining("does not support a password supplier");
     }
 }

@@ -269,7 +269,7 @@ class MergePointTest {
 
         assertThatThrownBy(() -> point.submit(1, Duration.ofSeconds(Long.MAX_VALUE)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("ten years at most");
+                .hasMessageContaining("between 1 ms and ten years");
     }
 
     @Test

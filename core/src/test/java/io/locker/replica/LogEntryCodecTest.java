@@ -76,10 +76,10 @@ final class LogEntryCodecTest {
     void whatIsUnknownIsRefused() {
         assertThatThrownBy(() -> LogEntryCodec.decode("hello"))
                 .isInstanceOf(UnreadableDataException.class)
-                .hasMessageContaining("It was not written by this version of Locker. begins=hello");
+                .hasMessageContaining("The entry was not written by this version of Locker. begins=hello");
         assertThatThrownBy(() -> LogEntryCodec.decode("locker-log 1 w 1\ndance s1"))
                 .isInstanceOf(UnreadableDataException.class)
-                .hasMessageContaining("There is no such command in this version. command=dance");
+                .hasMessageContaining("This version does not support the command. command=dance");
         assertThatThrownBy(() -> LogEntryCodec.decode("locker-log 1 w 1\nbeat s1 twice"))
                 .isInstanceOf(UnreadableDataException.class);
     }

@@ -38,35 +38,35 @@ class InvariantsTest {
         void twoExclusiveHolders() {
             lock.holders.add(grant(exclusive("a1")));
             lock.holders.add(grant(exclusive("b1")));
-            assertBroken("Two hold it exclusively.");
+            assertBroken("The lock has more than one exclusive holder.");
         }
 
         @Test
         void aReaderBesideAnExclusiveHolder() {
             lock.holders.add(grant(exclusive("a1")));
             lock.holders.add(grant(shared("b1")));
-            assertBroken("Others hold it beside an exclusive holder.");
+            assertBroken("The lock has both an exclusive holder and other holders.");
         }
 
         @Test
         void twoHoldersForUpdate() {
             lock.holders.add(grant(update("a1")));
             lock.holders.add(grant(update("b1")));
-            assertBroken("Two hold it for update.");
+            assertBroken("The lock has more than one holder in update mode.");
         }
 
         @Test
         void aLingeringHoldThatExcludesNobody() {
             lock.holders.linger(new Grant.LingeringGrant(grant(exclusive("a1")), 9));
             lock.holders.add(grant(exclusive("b1")));
-            assertBroken("Two hold it exclusively.");
+            assertBroken("The lock has more than one exclusive holder.");
         }
 
         @Test
         void morePermitsThanThereAre() {
             lock.holders.add(grant(permits("a1", 2, 3)));
             lock.holders.add(grant(permits("b1", 2, 3)));
-            assertBroken("More permits are out than there are.");
+            assertBroken("The granted permits exceed the semaphore's limit.");
         }
 
         @Test
@@ -80,7 +80,7 @@ class InvariantsTest {
         void countsThatAreNotThoseOfTheHolders() {
             lock.holders.add(grant(shared("a1")));
             lock.holders.replace(grant(exclusive("b1")), grant(shared("a1")));
-            assertBroken("The counts are not those of the holders.");
+            assertBroken("The recorded counts do not match the holders.");
         }
 
         @Test
@@ -103,14 +103,14 @@ class InvariantsTest {
             lock.drawn = 9;
             lock.queue.add(id("b1"), new Waiter(exclusive("b1"), 3));
             lock.queue.add(id("c1"), new Waiter(exclusive("c1"), 2));
-            assertBroken("The queue is not in the order of its numbers.");
+            assertBroken("The queue is not sorted by queue number.");
         }
 
         @Test
         void aNumberThatWasNotDrawn() {
             lock.acquire(exclusive("a1"), context);
             lock.queue.add(id("b1"), new Waiter(exclusive("b1"), 2));
-            assertBroken("A number was not drawn.");
+            assertBroken("A waiter has a queue number that was never issued.");
         }
 
         @Test
@@ -119,7 +119,7 @@ class InvariantsTest {
             lock.acquire(exclusive("b1"), context);
             lock.drawn = 3;
             lock.queue.add(id("c1"), new Waiter(permits("c1", 1, 2), 3));
-            assertBroken("Claims of two kinds wait.");
+            assertBroken("The waiting claims disagree on the number of permits.");
         }
 
         @Test
@@ -127,7 +127,7 @@ class InvariantsTest {
             lock.acquire(exclusive("a1"), context);
             lock.acquire(exclusive("b1"), context);
             lock.leave(id("a1"));
-            assertBroken("The head of the queue is forgotten.");
+            assertBroken("The first waiter could be granted the lock but is still waiting.");
         }
 
         @Test
@@ -136,14 +136,14 @@ class InvariantsTest {
             lock.acquire(shared("b1"), context);
             lock.convert(id("a1"), LockMode.EXCLUSIVE, context);
             lock.leave(id("b1"));
-            assertBroken("A hold that could become exclusive is forgotten.");
+            assertBroken("A hold that could be upgraded is still waiting.");
         }
 
         @Test
         void anUpgradeOfNobody() {
             lock.acquire(shared("b1"), context);
             lock.upgrading = id("a1");
-            assertBroken("A claim that holds nothing waits to become exclusive.");
+            assertBroken("A claim is waiting for an upgrade without holding the lock.");
         }
 
         @Test
@@ -151,19 +151,19 @@ class InvariantsTest {
             lock.acquire(shared("a1"), context);
             lock.acquire(shared("b1"), context);
             lock.upgrading = id("a1");
-            assertBroken("A hold that is not for update waits to become exclusive.");
+            assertBroken("A hold that is not in update mode is waiting for an upgrade.");
         }
 
         @Test
         void aFreeLockThatKeepsAValue() {
             lock.attached = new LockAttachment("x", 1, 0);
-            assertBroken("A free lock keeps a value for ever.");
+            assertBroken("A free lock has an attached value without an expiry time.");
         }
 
         @Test
         void anIdleLockThatRemembers() {
             lock.drawn = 1;
-            assertBroken("An idle lock remembers something.");
+            assertBroken("An idle lock still has a queue number or an attached value.");
         }
     }
 
@@ -203,7 +203,7 @@ class InvariantsTest {
                     damaged -> damaged.sessions
                             .all()
                             .forEach(session -> session.place(id("a9"), List.of(ClaimFixtures.NAME))),
-                    "A session has a claim that is nowhere.");
+                    "A session has a claim that none of its locks contains.");
         }
 
         @Test
@@ -214,31 +214,31 @@ class InvariantsTest {
                         at("z").leave(id("a2"));
                         at("z").drawn = 0;
                     },
-                    "An idle lock takes space.");
+                    "An idle lock is still in the table.");
         }
 
         @Test
         void somethingThatTimeWillChangeAndNobodyScheduled() {
             assertBroken(
                     damaged -> at("z").attached = new LockAttachment("x", 1, Long.MAX_VALUE),
-                    "What time will change is not scheduled.");
+                    "The lock's next timed change is not scheduled.");
         }
 
         @Test
         void aClaimThatHoldsSomeOfItsLocks() {
-            assertBroken(damaged -> at("y").leave(id("a1")), "A claim holds some of its locks only. claim=a/1");
+            assertBroken(damaged -> at("y").leave(id("a1")), "A claim holds only some of its locks. claim=a/1");
         }
 
         @Test
         void aClaimThatWaitsForSomeOfItsLocks() {
-            assertBroken(damaged -> at("y").leave(id("b1")), "A claim waits for some of its locks only.");
+            assertBroken(damaged -> at("y").leave(id("b1")), "A claim is waiting for only some of its locks.");
         }
 
         @Test
         void anOpenGrant() {
             assertBroken(
                     damaged -> at("z").holders.replace(grant(exclusive("a2")), new Grant(exclusive("a2"), 0, 0)),
-                    "A grant of a table is open.");
+                    "A grant in the table has no token.");
         }
 
         @Test

@@ -229,7 +229,7 @@ class LockDocumentCodecTest {
                     "locker 2;drawn 1;|The document must begin with \"locker 1\".|1",
                     "locker 1;drawn 1|The last line is incomplete.|2",
                     "locker 1;;|A word is missing.|2",
-                    "locker 1;dream 1;|This version does not support the fact. fact=dream|2",
+                    "locker 1;dream 1;|The document has a line that this version does not support. fact=dream|2",
                     "locker 1;drawn;|A word is missing.|2",
                     "locker 1;drawn -1;|A number must consist of decimal digits and be in range. text=-1|2",
                     "locker 1;drawn 1 2;|The line has an unknown field. field=2|2",
@@ -247,7 +247,7 @@ class LockDocumentCodecTest {
                     "locker 1;upgrade a/1;|An upgrading hold must be in update mode. claim=a/1|2",
                     "locker 1;linger a/1 shared;|A lingering hold must have an end time. claim=a/1|2",
                     "locker 1;hold a/1 exclusive;wait b/1 shared 2;"
-                            + "|A claim's number is out of order or was never drawn. claim=b/1 number=2|3",
+                            + "|A claim's number is out of order or was never issued. claim=b/1 number=2|3",
                 })
         void isRefusedWithOneClearSentence(String lines, String why, int line) {
             String document = lines.replace("`", "").replace(';', '\n');

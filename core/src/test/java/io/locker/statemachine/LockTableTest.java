@@ -62,7 +62,7 @@ class LockTableTest {
             assertThat(table.apply(new Command.RaiseTokens((1L << 52) + 1)))
                     .isEqualTo(new Reply.Refused(
                             Reply.Refusal.LIMIT_REACHED,
-                            "The counter of tokens would be too great. count=4503599627370497"));
+                            "The token counter would exceed its maximum. count=4503599627370497"));
             assertThat(table.apply(new Command.RaiseTokens(1L << 52))).isEqualTo(Reply.DONE);
             assertThat(table.acquire("x", exclusive("a1"))).isInstanceOf(Reply.Granted.class);
         }
@@ -330,7 +330,7 @@ class LockTableTest {
         void aSessionThatIsNotOpen() {
             assertThat(table.acquire("x", exclusive("z1")))
                     .isEqualTo(new Reply.Refused(
-                            Reply.Refusal.SESSION_ENDED, "There is no such session (any more). session=z"));
+                            Reply.Refusal.SESSION_ENDED, "The session has ended or never existed. session=z"));
         }
 
         @Test

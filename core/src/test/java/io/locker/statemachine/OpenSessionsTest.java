@@ -162,7 +162,9 @@ class OpenSessionsTest {
 
             assertThat(table.apply(acquire(new RequestId("a", 1, 0))))
                     .isEqualTo(
-                            new Reply.Refused(Refusal.STALE, "The client is done with this request. number=1 done=1"));
+                            new Reply.Refused(
+                                    Refusal.STALE,
+                                    "The client has already acknowledged this request. number=1 done=1"));
             assertThat(table.table().locks()).isEmpty();
         }
 
@@ -188,7 +190,7 @@ class OpenSessionsTest {
             assertThat(small.apply(acquire(new RequestId("a", 3, 0))))
                     .isEqualTo(new Reply.Refused(
                             Refusal.LIMIT_REACHED,
-                            "The session has too many replies it is not done with. replies=2 limit=2"));
+                            "The session has too many unacknowledged replies. replies=2 limit=2"));
             assertThat(small.apply(acquire(new RequestId("a", 3, 1)))).isInstanceOf(Reply.Granted.class);
         }
     }

@@ -238,12 +238,13 @@ class TableSnapshotTest {
                 delimiter = '|',
                 value = {
                     "locker-table 2|The snapshot must begin with \"locker-table 1\".|1",
-                    "locker-table 1;lock x;end 2|The clock is missing.|3",
-                    "locker-table 1;clock 1 2 3|The end is missing.|3",
+                    "locker-table 1;lock x;end 2|The snapshot's clock line is missing.|3",
+                    "locker-table 1;clock 1 2 3|The snapshot's end line is missing.|3",
                     "locker-table 1;clock 1 2 3;end 3|Lines are missing. written=3 read=2|3",
                     "locker-table 1;clock 1 2 3;end 2;end 3|The snapshot has data after its last line.|4",
                     "locker-table 1;clock 1 2 3;weather fine;end 3|This version does not support the line.|3",
-                    "locker-table 1;clock 1 2 3;lock x;weather fine|This version does not support the fact."
+                    "locker-table 1;clock 1 2 3;lock x;weather fine"
+                            + "|The document has a line that this version does not support."
                             + " fact=weather|4",
                     "locker-table 1;clock 1 2 3;clock 1 2 3;end 3|The clock appears twice.|3",
                     "locker-table 1;clock 1 2 3;session a 1 2 3 4 5;session a 1 2 3 4 5"

@@ -29,7 +29,7 @@ final class FallenServiceTokensTest {
         service.forget("a1");
 
         assertThat(nextToken()).isZero();
-        assertThat(client.serviceClient.takeWarning()).startsWith("The backend's tokens have fallen");
+        assertThat(client.serviceClient.takeWarning()).startsWith("The backend's tokens have decreased");
         assertThat(service.table.locks()).isEmpty();
 
         service.apply(new Command.RaiseTokens(6_000_000));

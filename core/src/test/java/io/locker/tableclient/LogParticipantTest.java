@@ -283,7 +283,7 @@ final class LogParticipantTest {
             Participant c = log.join("c");
             c.open("c1");
 
-            assertThat(c.participant.stopped()).contains("differs from that of the others");
+            assertThat(c.participant.stopped()).contains("differs from that of the other clients");
         }
 
         @Test

@@ -49,7 +49,7 @@ class ReadWriteViewTest {
         view.readLock().lock();
         assertThat(view.writeLock().tryLock()).isFalse();
         assertThat(view.writeLock().tryLock(1, TimeUnit.DAYS)).isFalse();
-        assertThatThrownBy(view.writeLock()::lock).hasMessageContaining("wait for itself");
+        assertThatThrownBy(view.writeLock()::lock).hasMessageContaining("unlock the read lock first");
         view.readLock().unlock();
     }
 

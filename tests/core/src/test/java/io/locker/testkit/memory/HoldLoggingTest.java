@@ -231,7 +231,7 @@ class HoldLoggingTest {
         });
 
         assertThat(lines.awaitOne())
-                .startsWith("A thread waits long for a lock that its own process holds.")
+                .startsWith("A thread has been waiting a long time for a lock that its own process holds.")
                 .contains("thread=" + Thread.currentThread().getName());
 
         reader.close();
@@ -251,7 +251,7 @@ class HoldLoggingTest {
         thread.setDaemon(true);
         thread.start();
 
-        assertThat(lines.awaitOne()).startsWith("A thread waits for a lock that it has taken itself.");
+        assertThat(lines.awaitOne()).startsWith("A thread is waiting for a lock that it acquired itself.");
 
         Await.get(held).close();
         assertThat(Await.get(submits)).isEqualTo("work");
@@ -302,7 +302,7 @@ class HoldLoggingTest {
         thread.start();
 
         assertThat(lines.awaitOne())
-                .startsWith("A thread waits for a lock that it has taken itself.")
+                .startsWith("A thread is waiting for a lock that it acquired itself.")
                 .contains("thread=confused", "waiting=confused");
 
         Await.get(first).close();
