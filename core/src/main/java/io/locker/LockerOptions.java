@@ -62,7 +62,7 @@ public record LockerOptions(
     }
 
     /**
-     * Creates options without kept locks.
+     * Creates options with kept locks disabled.
      *
      * @param lease how long holds outlive this process
      * @param requestTimeout how long one request may take
@@ -102,7 +102,8 @@ public record LockerOptions(
         }
         if (holder.isBlank() || holder.length() > 200 || holder.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException(
-                    "The holder must have 1 to 200 characters, not blank, without control characters. length="
+                    "The holder name must have 1 to 200 characters, and must not be blank or contain control"
+                            + " characters. length="
                             + holder.length());
         }
     }
@@ -209,8 +210,9 @@ public record LockerOptions(
     }
 
     /**
-     * Sets how many acquires of this client may wait or hold at a time on a store. A further one fails at once with a
-     * {@link io.locker.api.LimitReachedException}. Logs and the lock server apply their own limits instead.
+     * Sets the maximum number of claims that this client may have on a store at a time, whether waiting or granted. A
+     * further one fails at once with a {@link io.locker.api.LimitReachedException}. Logs and the lock server apply
+     * their own limits instead.
      *
      * @param maxClaims at least 1; the default is 150,000
      * @return a modified copy

@@ -70,7 +70,8 @@ final class HoldBreaker {
         }
         if (update == null) {
             throw new OutcomeUnknownException(
-                    "The backend did not answer in time, and the lock may be broken later. name=" + name.value(), null);
+                    "The backend did not respond in time; the lock may have been broken, or may still be. name="
+                            + name.value(), null);
         }
         return !(update instanceof ClaimUpdate.Done result && result.heldBack());
     }
@@ -83,8 +84,8 @@ final class HoldBreaker {
     }
 
     /**
-     * Ends the keeping of a lock before a break, so that the keeper begins no hold on the broken grant. Says whether
-     * the lock came back, which leaves nothing to break.
+     * Recalls a kept lock before a break, so that the keeper begins no hold on the broken grant. Returns whether the
+     * keeper released the lock, which leaves nothing to break.
      */
     private boolean recall(LockName name) {
         AcquireParameters briefly = new AcquireParameters(

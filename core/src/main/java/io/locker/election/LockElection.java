@@ -28,11 +28,11 @@ public final class LockElection implements Election {
     private final Settings settings;
 
     /**
-     * How an election works.
+     * The settings of an election.
      *
      * @param time the clock and the timers
-     * @param lookAgain how long an observer waits between two looks, and a candidate after it led
-     * @param lease how long a body may go on after its leader gave up the lead
+     * @param lookAgain the polling interval of an observer, and the pause of a candidate after its leadership
+     * @param lease how long a body may keep running after its leader has resigned
      * @param requestTimeout how long a request may take
      */
     public record Settings(TimeSource time, Duration lookAgain, Duration lease, Duration requestTimeout) {}
@@ -76,7 +76,7 @@ public final class LockElection implements Election {
     private Candidate start(String candidate, @Nullable Body body) {
         Objects.requireNonNull(candidate, "candidate");
         if (candidate.isBlank()) {
-            throw new IllegalArgumentException("A candidate needs a name that is not blank. election=" + name());
+            throw new IllegalArgumentException("The name of a candidate must not be blank. election=" + name());
         }
         return new LockCandidate(this, optionsOf(candidate), body).start();
     }
@@ -86,8 +86,8 @@ public final class LockElection implements Election {
             return options.purpose(candidate);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "The name of a candidate has at most 200 characters, no control characters, and no half of a"
-                            + " surrogate pair. election=" + name() + " length=" + candidate.length(),
+                    "The name of a candidate must have at most 200 characters, without control characters or unpaired"
+                            + " surrogates. election=" + name() + " length=" + candidate.length(),
                     e);
         }
     }

@@ -85,7 +85,7 @@ public final class ClientHold implements HoldListener {
         }
     }
 
-    /** Continues a kept grant as the hold that borrowed it last. */
+    /** Transfers a kept grant to the hold that borrowed it last. */
     public void continueAs(FencingToken borrowed, long takenAt) {
         token = borrowed;
         terms = new HoldTerms(name(), takenAt, terms.longest(), terms.least(), terms.attached());
@@ -98,7 +98,7 @@ public final class ClientHold implements HoldListener {
         }
     }
 
-    /** The holds of a session that have not ended. */
+    /** Returns the holds of a session that have not ended. */
     public static Stream<ClientHold> of(SessionDriver session) {
         return session.holds().stream().map(ClientHold.class::cast);
     }
@@ -162,7 +162,7 @@ public final class ClientHold implements HoldListener {
         return state.get() == State.HELD && !isPastDeadline();
     }
 
-    /** Like {@link #isValid()}, but without side effects. */
+    /** Returns whether the hold is valid, like {@link #isValid()} but without side effects. */
     public boolean isHeld() {
         return state.get() == State.HELD && deadline() - client.time().nanos() > 0;
     }
@@ -357,7 +357,7 @@ public final class ClientHold implements HoldListener {
         if (update instanceof ClaimUpdate.Failed failed) {
             throw LockFailureTranslator.about(fields(), failed.why());
         }
-        throw ended("The store no longer knows the grant.");
+        throw ended("The backend no longer has the grant.");
     }
 
     Release release() {
@@ -393,7 +393,8 @@ public final class ClientHold implements HoldListener {
         if (update == null) {
             handle.holdEnded(this, null);
             throw new OutcomeUnknownException(
-                    "The backend did not answer the release in time; it is tried again in the background. " + fields(),
+                    "The backend did not respond to the release in time; the client will retry in the background. "
+                            + fields(),
                     null);
         }
         if (update instanceof ClaimUpdate.Released released && released.found()) {
@@ -427,7 +428,7 @@ public final class ClientHold implements HoldListener {
         Loss.Reason reason = handle.session().isOver() ? Loss.Reason.EXPIRED : Loss.Reason.BROKEN;
         Loss reported = update instanceof ClaimUpdate.Lost lost
                 ? new Loss(lost.reason(), name(), token, lost.detail())
-                : new Loss(reason, name(), token, "The store no longer knows the grant.");
+                : new Loss(reason, name(), token, "The backend no longer has the grant.");
         if (state.compareAndSet(State.RELEASED, State.LOST)) {
             loss = reported;
             notifications.tellLoss(reported);

@@ -44,7 +44,7 @@ public final class CertificateExaminer {
     private final Checkup checkup;
     private final Set<X500Principal> issuers = new HashSet<>();
 
-    /** What a protocol exchanges in plain text before the TLS handshake. */
+    /** The plain-text exchange that a protocol performs before the TLS handshake. */
     public interface Preamble {
         /** For a protocol that starts with the handshake. */
         Preamble NONE = socket -> {};
@@ -105,7 +105,8 @@ public final class CertificateExaminer {
         } catch (IOException | GeneralSecurityException e) {
             if (recorder.chain.isEmpty()) {
                 checkup.notChecked(
-                        Check.CERTIFICATE, "The server showed no certificate. server=" + server + " detail=" + e);
+                        Check.CERTIFICATE,
+                        "The server did not present a certificate. server=" + server + " detail=" + e);
             }
         }
         if (!recorder.chain.isEmpty()) {
@@ -131,7 +132,8 @@ public final class CertificateExaminer {
             examination.accept(Pem.certificates(Files.readAllBytes(file)));
         } catch (IOException | IllegalArgumentException e) {
             checkup.notChecked(
-                    Check.CERTIFICATE, "The parameter names no readable file of certificates. parameter=" + parameter);
+                    Check.CERTIFICATE,
+                    "The parameter does not name a readable certificate file. parameter=" + parameter);
         }
     }
 
