@@ -72,7 +72,7 @@ public final class LockerServer implements AutoCloseable {
     }
 
     /**
-     * Starts a node as {@link #start(ServerConfig, SecurityConfig)} does, with other limits for HTTP.
+     * Starts a node as {@link #start(ServerConfig, SecurityConfig)} does, with the given HTTP limits.
      *
      * @param config the node's settings
      * @param security the node's TLS and access control
@@ -103,7 +103,7 @@ public final class LockerServer implements AutoCloseable {
     }
 
     /**
-     * Runs the checks of a starting node, except those of its ports and its data. Writes nothing, opens no port, and
+     * Runs a node's start-up checks, except those of its ports and data directory. Writes nothing, opens no port, and
      * queries no group directory.
      *
      * @param config the node's settings
@@ -117,7 +117,7 @@ public final class LockerServer implements AutoCloseable {
     }
 
     /**
-     * Reports each grant and each end of a hold from now on, while this node leads.
+     * Reports each grant and each end of a hold from now on, while this node is the leader.
      *
      * @param out receives a line of JSON for each, on a dedicated thread
      */
@@ -148,8 +148,8 @@ public final class LockerServer implements AutoCloseable {
     }
 
     /**
-     * Creates the data of a node of a new cluster from a back-up. Each other node is either restored from the same
-     * file, with the same nodes and cluster name, or joins later.
+     * Initializes the data directory of a node in a new cluster from a back-up. Each other node is either restored from
+     * the same file, with the same nodes and cluster name, or joins later.
      *
      * @param file the back-up, or the data directory of a stopped node
      * @param config the node's settings; the cluster must have a previously unused name
@@ -169,7 +169,7 @@ public final class LockerServer implements AutoCloseable {
     }
 
     /**
-     * Returns a future that completes once this node serves clients or knows the node that does.
+     * Returns a future that completes once this node serves clients or has discovered the leader.
      *
      * @return the future; it fails with {@link LogException} if the node stops first
      */
@@ -206,7 +206,8 @@ public final class LockerServer implements AutoCloseable {
     }
 
     /**
-     * Transfers leadership if this node leads, closes all connections, and stops the node. Blocks until that is done.
+     * Transfers leadership if this node is the leader, closes all connections, and stops the node. Blocks until that is
+     * done.
      */
     @Override
     public void close() {

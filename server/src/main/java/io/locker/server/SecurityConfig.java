@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How a node is protected.
+ * The security settings of a node: access control, TLS and auditing.
  *
- * @param access where it is written who may do what; empty: everybody may do everything
- * @param clients the certificates of the ports for clients; empty: they talk in the open
- * @param peers the certificates of the port for other nodes; empty: they talk in the open
- * @param audit the file of the audit; empty: it goes to the log alone
- * @param exposure what it may do in the open
+ * @param access the access control files; if empty, every client has full access
+ * @param clients the TLS files for the client ports; if empty, client traffic is not encrypted
+ * @param peers the TLS files for the peer port; if empty, traffic between nodes is not encrypted
+ * @param audit the audit file; if empty, audit records go only to the logger
+ * @param exposure what the node exposes to the network
  */
 public record SecurityConfig(
         Optional<AccessFiles> access,
@@ -30,29 +30,29 @@ public record SecurityConfig(
             new SecurityConfig(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), false);
 
     /**
-     * What a node may do in the open.
+     * The settings that control what a node exposes to the network.
      *
-     * @param insecure whether it may listen beyond this machine without protection
-     * @param httpHosts further names under which it is served by HTTP where everybody may do everything
-     * @param ui whether it serves the web page, and what viewers can do there
+     * @param insecure whether the node may accept remote connections without TLS and access control
+     * @param httpHosts additional host names to accept over HTTP when access control is off
+     * @param ui whether the node serves the web page, and what viewers can do there
      */
     public record Exposure(boolean insecure, Set<String> httpHosts, UiSettings.Mode ui) {
         /**
-         * Copies the names.
+         * Creates the settings with a copy of the host names.
          *
-         * @param insecure whether it may listen beyond this machine without protection
-         * @param httpHosts further names under which it is served by HTTP
-         * @param ui whether it serves the web page
+         * @param insecure whether the node may accept remote connections without TLS and access control
+         * @param httpHosts additional host names to accept over HTTP
+         * @param ui whether the node serves the web page
          */
         public Exposure {
             httpHosts = Set.copyOf(httpHosts);
         }
 
         /**
-         * Describes a node without the web page.
+         * Creates the settings for a node that does not serve the web page.
          *
-         * @param insecure whether it may listen beyond this machine without protection
-         * @param httpHosts further names under which it is served by HTTP
+         * @param insecure whether the node may accept remote connections without TLS and access control
+         * @param httpHosts additional host names to accept over HTTP
          */
         public Exposure(boolean insecure, Set<String> httpHosts) {
             this(insecure, httpHosts, UiSettings.Mode.OFF);
@@ -60,13 +60,13 @@ public record SecurityConfig(
     }
 
     /**
-     * Describes a node that has no further names.
+     * Creates the settings for a node without additional HTTP host names.
      *
-     * @param access where it is written who may do what
-     * @param clients the certificates of the ports for clients
-     * @param peers the certificates of the port for other nodes
-     * @param audit the file of the audit
-     * @param insecure whether the node may listen beyond this machine without protection
+     * @param access the access control files
+     * @param clients the TLS files for the client ports
+     * @param peers the TLS files for the peer port
+     * @param audit the audit file
+     * @param insecure whether the node may accept remote connections without TLS and access control
      */
     public SecurityConfig(
             Optional<AccessFiles> access,
@@ -78,28 +78,28 @@ public record SecurityConfig(
     }
 
     /**
-     * Says whether the node may listen beyond this machine without protection.
+     * Returns whether the node may accept remote connections without TLS and access control.
      *
-     * @return whether it may
+     * @return true if unprotected remote connections are allowed
      */
     public boolean insecure() {
         return exposure.insecure();
     }
 
     /**
-     * Returns no protection at all, for a node that is not reached from other machines.
+     * Returns settings without TLS or access control, for a node that accepts only local connections.
      *
-     * @return everybody may do everything, and in the open
+     * @return settings that give every client full access, without encryption
      */
     public static SecurityConfig none() {
         return NONE;
     }
 
     /**
-     * Checks that a node may listen where it would.
+     * Checks that these settings allow a node to listen on the given address.
      *
-     * @param listen the name or number at which it listens
-     * @throws IllegalArgumentException if it may not; says what is missing
+     * @param listen the host name or IP address to listen on
+     * @throws IllegalArgumentException if the address requires protection that is not configured
      */
     public void check(String listen) {
         ListenRules.check(

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What a node has to know to start.
+ * The start-up configuration of a node.
  *
- * @param data the directory in which it keeps its part of the log; of this node alone
- * @param self where others reach it. Its peer address is its name and does not change while its data are kept
- * @param listen the name or number at which it listens for clients
+ * @param data the directory for this node's copy of the log; must not be shared with another node
+ * @param self the node's addresses. The peer address identifies the node and must not change while its data is kept
+ * @param listen the host name or IP address on which to listen for clients
  * @param cluster the nodes
- * @param limits how much the node takes on
+ * @param limits the node's resource limits
  */
 public record ServerConfig(Path data, NodeAddress self, String listen, Cluster cluster, ServerLimits limits) {
     /** Longer than pauses of a healthy node under load; two rounds of votes still fit into two seconds. */
@@ -22,24 +22,24 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
     /**
      * The nodes of a cluster.
      *
-     * @param nodes the nodes, as far as they are known; who is not among them, and has written nothing that this node
-     *     applied, is told to clients with the ports of this node
-     * @param founded true if a new cluster begins with these nodes, without meaning once there is a log. False: this
-     *     node waits until a leader takes it in
-     * @param electionTimeout after what silence of the leader the others choose another; equal on all nodes
-     * @param name the name of a cluster that was restored; empty for the one that the data name, or the usual one
+     * @param nodes the known nodes; an unlisted node is reported to clients with this node's ports until this node has
+     *     applied an entry that it wrote
+     * @param founded true if these nodes form a new cluster, false if this node waits for a leader to add it; ignored
+     *     once a log exists
+     * @param electionTimeout how long the leader may be silent before an election starts; equal on all nodes
+     * @param name the name of a restored cluster; empty for the name in the data directory, or else the default
      */
     public record Cluster(List<NodeAddress> nodes, boolean founded, Duration electionTimeout, String name) {
         private static final Pattern NAME = Pattern.compile("[a-zA-Z][a-zA-Z0-9_-]{0,63}");
 
         /**
-         * Copies the list, and checks the name.
+         * Copies the list of nodes and validates the cluster name.
          *
          * @param nodes the nodes
          * @param founded whether a new cluster begins with them
-         * @param electionTimeout after what silence of the leader the others choose another
+         * @param electionTimeout how long the leader may be silent before an election starts
          * @param name the name of a cluster that was restored
-         * @throws IllegalArgumentException if that is no name
+         * @throws IllegalArgumentException if the name is invalid
          */
         public Cluster {
             nodes = List.copyOf(nodes);
@@ -57,10 +57,10 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
     }
 
     /**
-     * Returns what a node needs that is alone.
+     * Returns the configuration of a standalone node.
      *
-     * @param data the directory in which it keeps its log
-     * @param self where others reach it
+     * @param data the directory for the node's log
+     * @param self the node's addresses
      * @return the settings
      */
     public static ServerConfig alone(Path data, NodeAddress self) {
@@ -68,10 +68,10 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
     }
 
     /**
-     * Returns what a node of a new cluster needs.
+     * Returns the configuration of an initial member of a new cluster.
      *
-     * @param data the directory in which it keeps its part of the log
-     * @param self where others reach it
+     * @param data the directory for the node's copy of the log
+     * @param self the node's addresses
      * @param nodes all nodes
      * @return the settings
      */
@@ -80,10 +80,10 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
     }
 
     /**
-     * Returns what a node needs that waits to be taken in.
+     * Returns the configuration of a node that waits to be added to an existing cluster.
      *
-     * @param data the directory in which it keeps its part of the log
-     * @param self where others reach it
+     * @param data the directory for the node's copy of the log
+     * @param self the node's addresses
      * @param nodes all nodes
      * @return the settings
      */
@@ -96,9 +96,9 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
     }
 
     /**
-     * Returns the same settings with other limits.
+     * Returns a copy of this configuration with the given limits.
      *
-     * @param changed how much the node takes on
+     * @param changed the node's resource limits
      * @return the settings
      */
     public ServerConfig with(ServerLimits changed) {

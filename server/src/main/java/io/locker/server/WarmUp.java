@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Makes the JVM load and compile the path of a request before clients take it.
+ * A warm-up that causes the JVM to load and compile the request-handling code before clients need it.
  *
  * <p>It takes and releases locks over gRPC at a scratch engine, which shares nothing but code with the real node. That
  * engine stores nothing. It listens on a free port of the loopback, and admits a single stream.
@@ -37,7 +37,7 @@ public final class WarmUp {
     private WarmUp() {}
 
     /**
-     * Warms this process up, on threads of its own.
+     * Starts the warm-up on background threads.
      *
      * @param time the monotonic clock
      * @return completes when the warm-up has ended. A failure is only logged, because the node works without it

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits the users that the files name, and permits only what their rules allow. A user who is removed from the files
+ * An authenticator that identifies users and enforces the access rules. A user who is removed from the files
  * loses access at once, even on open connections.
  */
 public final class AccessControl implements ClientAuthenticator, AutoCloseable {
@@ -22,7 +22,7 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
     private final Set<AuthorizedConnection> gates = ConcurrentHashMap.newKeySet();
 
     /**
-     * Turns access control on.
+     * Creates an authenticator that enforces the rules in the given files.
      *
      * @param files the rules and tokens; polled for changes
      * @param server the server to protect

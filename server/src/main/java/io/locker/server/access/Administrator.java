@@ -7,13 +7,13 @@ public final class Administrator {
     private final String user;
     private final Audit audit;
 
-    /** How an action ended. */
+    /** The outcome of an administrative action. */
     public enum Outcome {
-        /** It was carried out. */
+        /** The action succeeded. */
         DONE,
-        /** It was not carried out. */
+        /** The action was not performed. */
         FAILED,
-        /** It may have been carried out. */
+        /** The action may or may not have been performed. */
         UNKNOWN
     }
 

@@ -4,7 +4,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.server.engine.ConnectionAcceptor;
 import java.util.Optional;
 
-/** Authenticates clients on behalf of a transport. */
+/** An authenticator of clients, for use by a transport. */
 public interface ClientAuthenticator {
 
     /**

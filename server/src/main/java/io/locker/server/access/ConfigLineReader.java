@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads line-based files. Empty lines, lines that begin with {@code #}, and white space at the ends are ignored. */
+/**
+ * A reader of line-based configuration files. Empty lines, lines that begin with {@code #}, and white space at the ends
+ * are ignored.
+ */
 public final class ConfigLineReader {
     /** Some editors put it before everything else. */
     private static final char BYTE_ORDER_MARK = '\ufeff';
@@ -42,7 +45,7 @@ public final class ConfigLineReader {
     }
 
     /**
-     * Returns whether a character is invisible at the end of a line. Unlike {@link Character#isWhitespace(int)}, this
+     * Returns whether a character counts as white space. Unlike {@link Character#isWhitespace(int)}, this
      * includes no-break spaces.
      *
      * @param character a code point

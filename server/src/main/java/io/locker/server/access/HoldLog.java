@@ -27,8 +27,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Logs one line of JSON for each grant and each end of a hold, at the leader. A dedicated thread writes the lines. If
- * that thread falls behind, lines are dropped and counted, so that no client waits for the log.
+ * An observer that logs one line of JSON on the leader whenever a hold begins or ends. A dedicated thread writes the
+ * lines. If that thread falls behind, lines are dropped and counted, so that no client waits for the log.
  */
 public final class HoldLog implements TableObserver, AutoCloseable {
     private static final int QUEUE = 10_000;
@@ -72,7 +72,9 @@ public final class HoldLog implements TableObserver, AutoCloseable {
         return holds.computeIfAbsent(claim, unused -> new HashMap<>(2));
     }
 
-    /** A repeated command gets its old reply, so only the table says whether a hold has begun or ended. */
+    /**
+     * Logs the holds that a command began or ended. Consults the table, because a repeated command gets its old reply.
+     */
     @Override
     public void applied(Command command, LockTable.CommandResult result, LockTable table) {
         if (command instanceof Command.Release release) {
@@ -160,7 +162,7 @@ public final class HoldLog implements TableObserver, AutoCloseable {
         });
     }
 
-    /** Writes the pending lines, for at most two seconds. */
+    /** Writes the pending lines, waiting at most two seconds. */
     @Override
     public void close() {
         writer.shutdown();

@@ -5,15 +5,15 @@ import java.util.Set;
 
 /** A permission that an access rule can grant. */
 public enum Permission {
-    /** To see the holders and waiters of a lock, and that its name is in use. */
+    /** Permission to list a lock and to see its holders and waiters. */
     INSPECT,
-    /** To hold a lock in shared mode. Includes {@link #INSPECT}. */
+    /** Permission to hold a lock in shared mode. Includes {@link #INSPECT}. */
     SHARE,
-    /** To hold a lock in every mode, to take permits, to attach values and to perform the merged work of waiters. */
+    /** Permission to hold a lock in any mode, take permits, attach values and perform the merged work of waiters. */
     ACQUIRE,
-    /** To break the holds of a lock. Includes {@link #INSPECT}. */
+    /** Permission to break the holds of a lock. Includes {@link #INSPECT}. */
     BREAK,
-    /** To change the cluster and to end other users' sessions. Applies to no lock, and takes no names. */
+    /** Permission to change the cluster and to end other users' sessions. Applies to no lock, and takes no names. */
     ADMINISTER;
 
     /** Returns this permission and those that it implies. */

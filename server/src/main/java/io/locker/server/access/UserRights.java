@@ -2,7 +2,7 @@ package io.locker.server.access;
 
 import io.locker.api.LockName;
 
-/** What the access rules allowed one user at the moment of a request. Immutable. */
+/** The permissions of one user at the time of a request. Immutable. */
 public final class UserRights {
     private final Principal user;
     private final UserPermissions permissions;

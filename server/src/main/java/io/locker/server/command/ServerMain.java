@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The program {@code locker server}: one node, until it is told to stop or fails.
+ * The entry point of {@code locker server}, which runs one node until the node is stopped or fails.
  *
  * <p>Ends with 78 when a setting makes no sense, 69 when a port or the data cannot be used, and 70 when the node
  * failed. Told to end by a signal, it lets another node lead before. Ends with 3 at once when its memory is used up.

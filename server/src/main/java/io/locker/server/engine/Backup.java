@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * The lock table at one position of the log, as a file: a line with version, index, term and node, then the snapshot,
- * then a {@linkplain FileChecksumTrailer checksum}.
+ * A back-up of the lock table at one position in the log. The file consists of a line with the version, index, term and
+ * node, then the snapshot, then a {@linkplain FileChecksumTrailer checksum}.
  *
  * <pre>
  * locker-backup 1 812 3 10.0.0.1:7422

@@ -15,7 +15,7 @@ public interface ClientConnection extends AutoCloseable {
     void send(List<ServiceCall> calls);
 
     /**
-     * Returns the holds that a break has ended, and forgets them.
+     * Removes and returns the holds that a break request ended.
      *
      * @param call the id of a call that was answered
      * @return the holds; empty if the call ended none

@@ -2,7 +2,7 @@ package io.locker.server.engine;
 
 import io.locker.api.LockException;
 
-/** Accepts client connections from any transport. */
+/** An acceptor of client connections from any transport. */
 public interface ConnectionAcceptor {
 
     /**

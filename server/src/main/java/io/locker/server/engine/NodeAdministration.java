@@ -21,8 +21,8 @@ public interface NodeAdministration {
     ReplicatedLog log();
 
     /**
-     * Prepares a leadership transfer: appends the release that this node has accepted ahead of its log, and accepts no
-     * other for a few seconds.
+     * Prepares for a leadership transfer by appending any deferred release to the log. No further release is deferred
+     * for a few seconds.
      *
      * @return a future that completes when that release is applied, or after half a second; the thread that completes
      *     it must not wait for it
@@ -40,7 +40,7 @@ public interface NodeAdministration {
     CompletableFuture<Backup> backup();
 
     /**
-     * Signals when a retry is worthwhile, for clients that arrive while this node knows of no leader.
+     * Returns a future that completes when a client that found no leader should retry.
      *
      * @return a future that completes once this node serves, knows the node that does, or has stopped, or at once if
      *     too many callers wait. The caller may complete it to stop waiting. The thread that completes it must not wait

@@ -7,7 +7,7 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Turns the remaining data of a node into the initial state of a new log, as a back-up would. */
+/** A state machine that recovers the initial state of a new log from a node's remaining data. */
 public final class NodeDataSalvage implements LogStateMachine {
     private final ServerCore core = new ServerCore("", "", ServerLimits.defaults());
 

@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Handles the items of many threads in order, on one thread at a time, without blocking any of them.
+ * A non-blocking queue whose items are added by many threads and handled in order, by one thread at a time.
  *
  * <p>A thread that finds another one working leaves its item to that thread. An item could be missed if it arrives
  * after the worker's last poll but before the worker has signalled that it is done. The worker therefore polls once

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one node of the lock server on the threads of the network, the log and the timer. A thread with input tries to
+ * The engine of one lock server node, which runs on the network, log and timer threads. A thread with input tries to
  * take the core and process all pending input; if another thread has the core, that thread does the work. Thus one
  * thread at a time forms entries, and no thread has to be woken for it.
  */
@@ -94,7 +94,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     }
 
     /**
-     * Returns a future that completes once this node serves clients or knows the node that does.
+     * Returns a future that completes once this node serves clients or has discovered the leader.
      *
      * @return the future; it fails with {@link LogException} if the node stops first
      */
@@ -449,7 +449,8 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     }
 
     /**
-     * Transfers leadership if this node leads, closes all connections, and stops the node. Blocks until that is done.
+     * Transfers leadership if this node is the leader, closes all connections, and stops the node. Blocks until that is
+     * done.
      */
     @Override
     public void close() {

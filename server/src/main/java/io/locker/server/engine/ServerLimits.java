@@ -75,7 +75,7 @@ public record ServerLimits(
     }
 
     /**
-     * Returns a copy with other limits for a connection.
+     * Returns a copy with the given connection limits.
      *
      * @param changed the limits of one connection
      * @return a modified copy
@@ -85,7 +85,7 @@ public record ServerLimits(
     }
 
     /**
-     * Returns a copy with another snapshot interval.
+     * Returns a copy with the given snapshot interval.
      *
      * @param bytes the bytes of entries after which a snapshot is taken
      * @return a modified copy

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record ServerStatus(
         boolean serves, Optional<String> leader, LogStatus log, Counts table, Optional<String> failure) {
     /**
-     * Returns whether this node is of use to a client. Without a majority, no node is ready.
+     * Returns whether this node can serve clients or direct them to the leader. Without a majority, no node is ready.
      *
      * @return true if it serves clients, or knows another node that leads
      */
@@ -24,7 +24,7 @@ public record ServerStatus(
     }
 
     /**
-     * The counts of a lock table.
+     * The numbers of connections, sessions, locks and grants in a lock table.
      *
      * @param lines the number of client connections
      * @param sessions the number of open sessions

@@ -3,7 +3,10 @@ package io.locker.server.engine;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.LockTable;
 
-/** Observes the lock table while this node leads. Each call blocks the node, so it must return quickly. */
+/**
+ * An observer of the lock table, which is notified while this node is the leader. Each call blocks the node, so it must
+ * return quickly.
+ */
 public interface TableObserver {
     /**
      * Called when the observer is added, and whenever this node begins a term as the leader.

@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * Caches the members of one directory's groups. It polls the directory in the background, so no client request waits
- * for it. If the directory fails, the last response applies until it expires; then the groups are empty.
+ * A cache of the members of one directory's groups. It polls the directory in the background, so no client request
+ * waits for it. If the directory fails, the last response applies until it expires; then the groups are empty.
  */
 public final class GroupCache implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(GroupCache.class.getName());

@@ -1,7 +1,7 @@
 package io.locker.server.grpc;
 
 /**
- * The limits for one gRPC client, so that it cannot harm others.
+ * The per-client limits of the gRPC endpoint, which protect other clients from overload.
  *
  * @param frameBytes the maximum size of a message; a larger one ends its stream
  * @param calls the number of pending calls at which the server stops reading a stream

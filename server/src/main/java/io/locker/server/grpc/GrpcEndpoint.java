@@ -40,7 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Serves clients over gRPC: streams, unary calls, health and reflection. */
+/** The gRPC endpoint of a node, which serves streams, unary calls, health checks and reflection. */
 public final class GrpcEndpoint implements AutoCloseable {
     private static final Duration PING_AFTER = Duration.ofSeconds(10);
     private static final Duration PONG_WITHIN = Duration.ofSeconds(5);
@@ -272,7 +272,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         }
     }
 
-    /** Stops at once. A second call does nothing. */
+    /** Stops the endpoint immediately. A second call does nothing. */
     @Override
     public void close() {
         stopping = true;

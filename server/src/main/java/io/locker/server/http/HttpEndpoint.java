@@ -98,11 +98,11 @@ public final class HttpEndpoint implements AutoCloseable {
     }
 
     /**
-     * Starts the front of a node.
+     * Starts the HTTP endpoint of a node.
      *
-     * @param settings how it is reached
+     * @param settings the settings of the endpoint
      * @param node the node
-     * @return the front, which answers requests
+     * @return the running endpoint
      * @throws BackendUnavailableException if the port cannot be opened
      */
     public static HttpEndpoint start(HttpSettings settings, HttpEndpointContext node) {
@@ -110,12 +110,12 @@ public final class HttpEndpoint implements AutoCloseable {
     }
 
     /**
-     * Starts the front of a node, which may also serve the web page.
+     * Starts the HTTP endpoint of a node, which may also serve the web page.
      *
-     * @param settings how it is reached
+     * @param settings the settings of the endpoint
      * @param node the node
      * @param ui the settings of the page
-     * @return the front, which answers requests
+     * @return the running endpoint
      * @throws BackendUnavailableException if the port cannot be opened
      */
     public static HttpEndpoint start(HttpSettings settings, HttpEndpointContext node, UiSettings ui) {
@@ -133,7 +133,7 @@ public final class HttpEndpoint implements AutoCloseable {
     }
 
     /**
-     * Says where it listens.
+     * Returns the address on which the endpoint listens.
      *
      * @return address and port
      */
@@ -141,7 +141,7 @@ public final class HttpEndpoint implements AutoCloseable {
         return (InetSocketAddress) listening.localAddress();
     }
 
-    /** Takes no more connections and ends all; what clients hold stays until its lease ends. */
+    /** Stops listening and closes all connections. Holds remain until their leases expire. */
     @Override
     public void close() {
         listening.close().awaitUninterruptibly();

@@ -6,14 +6,14 @@ import io.locker.spi.TimeSource;
 import java.util.function.Supplier;
 
 /**
- * The node behind an HTTP front.
+ * The components of a node that an HTTP endpoint uses.
  *
- * @param admission decides who comes in. Requests that it sends to {@linkplain Object#equals equal} acceptors share a
- *     line
- * @param engine says how the node stands and which locks are kept; commands go through the admission
- * @param metrics further metrics in the text format of Prometheus, each line with its end; empty for none
+ * @param admission authenticates clients. Requests for which it returns {@linkplain Object#equals equal} acceptors
+ *     share a connection
+ * @param engine reports the node's status and which locks are kept; commands go through {@code admission}
+ * @param metrics additional metrics in the Prometheus text format, with every line terminated; empty for none
  * @param time the monotonic clock
- * @param grpcPort where the same node is reached by gRPC, for those who came to the wrong port; 0 if it is not
+ * @param grpcPort the node's gRPC port, for clients that connect to the wrong port; 0 if there is none
  */
 public record HttpEndpointContext(
         ClientAuthenticator admission, ServerEngine engine, Supplier<String> metrics, TimeSource time, int grpcPort) {}

@@ -3,12 +3,12 @@ package io.locker.server.http;
 import java.time.Duration;
 
 /**
- * How much the HTTP front takes on, and how long it waits for whom.
+ * The limits and timeouts of the HTTP endpoint.
  *
- * @param sizes bounds of what is sent
- * @param counts bounds of how many there are
- * @param patience how long it waits for a client
- * @param serving how long things take
+ * @param sizes the size limits of a request
+ * @param counts the concurrency limits
+ * @param patience the limits for slow or idle clients
+ * @param serving the server-side time limits
  */
 public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving serving) {
     private static final HttpLimits DEFAULTS = new HttpLimits(
@@ -18,46 +18,46 @@ public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving 
             new Serving(Duration.ofSeconds(10), Duration.ofSeconds(50), Duration.ofSeconds(5), Duration.ofMinutes(10)));
 
     /**
-     * Bounds of what is sent.
+     * The size limits of a request.
      *
-     * @param line bytes of the first line of a request: a path with a long name, written in escapes
-     * @param headers bytes of all headers of a request
-     * @param body bytes of a body
+     * @param line the maximum size of the request line in bytes, which must allow for a long, percent-encoded name
+     * @param headers the maximum total size of the headers in bytes
+     * @param body the maximum size of the body in bytes
      */
     public record Sizes(int line, int headers, int body) {}
 
     /**
-     * Bounds of how many there are.
+     * The limits on concurrent connections, requests and event streams.
      *
-     * @param connections connections at one time; more are closed at once
-     * @param pipelined requests of one connection that wait behind the one that is answered; no more is read then
-     * @param streams streams of events at one time
-     * @param lines lines to the engine, one for each who is admitted
+     * @param connections the maximum number of open connections; further ones are closed immediately
+     * @param pipelined the maximum number of queued requests on one connection; reading pauses at this limit
+     * @param streams the maximum number of open event streams
+     * @param lines the maximum number of connections to the engine, one for each admitted client
      */
     public record Counts(int connections, int pipelined, int streams, int lines) {}
 
     /**
-     * How long a client may take.
+     * The limits for slow or idle clients.
      *
-     * @param request from the first byte of a request to its last
-     * @param idle from an answer to the first byte of the next request
-     * @param write until a client has taken what was written
-     * @param unread bytes of events that a client has not taken; more, and it is cut off
+     * @param request the maximum time from the first byte of a request to its last
+     * @param idle the maximum time from a response to the first byte of the next request
+     * @param write the maximum time for a client to read a response
+     * @param unread the maximum size of unread events in bytes; a client that exceeds it is disconnected
      */
     public record Patience(Duration request, Duration idle, Duration write, int unread) {}
 
     /**
-     * How long things take.
+     * The server-side time limits.
      *
-     * @param call how long the engine may take for an answer
+     * @param call how long the engine may take to respond
      * @param longestWait how long a request waits for a lock at most, so that proxies do not cut it off
-     * @param grace how long a hold that was given back is remembered, for whoever gives it back again
-     * @param stream how long a stream of events lasts; whoever listens opens the next
+     * @param grace how long a released hold is remembered, in case the client repeats the release
+     * @param stream how long an event stream lasts before the client must open a new one
      */
     public record Serving(Duration call, Duration longestWait, Duration grace, Duration stream) {}
 
     /**
-     * Returns the bounds that hold unless others are set.
+     * Returns the default limits.
      *
      * @return the defaults
      */
@@ -66,11 +66,11 @@ public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving 
     }
 
     /**
-     * Returns the same bounds with the two timeouts that have to fit those of a proxy.
+     * Returns a copy with the given wait and idle timeouts, which must be compatible with those of any proxy.
      *
      * @param maxWait how long a request waits for a lock at most
      * @param idle how long an idle connection stays open
-     * @return the new bounds
+     * @return the new limits
      */
     public HttpLimits withTimeouts(Duration maxWait, Duration idle) {
         return with(new Patience(patience.request(), idle, patience.write(), patience.unread()))
@@ -78,30 +78,30 @@ public record HttpLimits(Sizes sizes, Counts counts, Patience patience, Serving 
     }
 
     /**
-     * Returns the same bounds with others for how many there are.
+     * Returns a copy with the given concurrency limits.
      *
-     * @param changed the bounds
-     * @return the new bounds
+     * @param changed the limits to use
+     * @return the new limits
      */
     public HttpLimits with(Counts changed) {
         return new HttpLimits(sizes, changed, patience, serving);
     }
 
     /**
-     * Returns the same bounds with others for how long a client may take.
+     * Returns a copy with the given limits for slow or idle clients.
      *
-     * @param changed the bounds
-     * @return the new bounds
+     * @param changed the limits to use
+     * @return the new limits
      */
     public HttpLimits with(Patience changed) {
         return new HttpLimits(sizes, counts, changed, serving);
     }
 
     /**
-     * Returns the same bounds with others for how long things take.
+     * Returns a copy with the given server-side time limits.
      *
-     * @param changed the bounds
-     * @return the new bounds
+     * @param changed the limits to use
+     * @return the new limits
      */
     public HttpLimits with(Serving changed) {
         return new HttpLimits(sizes, counts, patience, changed);

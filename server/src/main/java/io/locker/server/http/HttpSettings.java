@@ -8,33 +8,34 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the HTTP front is reached.
+ * The settings of the HTTP endpoint.
  *
- * @param listen where it listens; port 0 takes a free one
+ * @param listen the address to listen on; port 0 selects a free port
  * @param peers how the other nodes are reached
- * @param tls gives what encrypts a new connection; asked for each, so that files may change meanwhile. Empty: nothing
- *     is encrypted
- * @param limits how much it takes on
- * @param names the names under which it is served
+ * @param tls the TLS configuration, which is consulted for each new connection so that its files may change; if empty,
+ *     traffic is not encrypted
+ * @param limits the limits and timeouts
+ * @param names the host names to accept
  */
 public record HttpSettings(
         InetSocketAddress listen, Peers peers, Optional<ReloadingTls> tls, HttpLimits limits, AllowedHosts names) {
     /**
-     * How a follower reaches the leader, to which it forwards requests.
+     * The settings that a follower uses to forward requests to the leader.
      *
-     * @param urls where the HTTP front of each node is reached, such as {@code http://db-1:7421}, by the node's name;
+     * @param urls the URL of each node's HTTP endpoint, such as {@code http://db-1:7421}, by the node's name;
      *     null where that is not known
-     * @param tls the certificates by which nodes know each other. Without them, a front with TLS redirects instead
+     * @param tls the certificates with which nodes authenticate each other. Without them, a TLS endpoint redirects
+     *     instead
      */
     public record Peers(Function<String, @Nullable String> urls, Optional<ReloadingTls> tls) {}
 
     /**
-     * Describes a front that is served under any name.
+     * Creates the settings for an endpoint that accepts any host name.
      *
-     * @param listen where it listens
-     * @param urls where the HTTP front of each node is reached
-     * @param tls gives what encrypts a new connection
-     * @param limits how much it takes on
+     * @param listen the address to listen on
+     * @param urls the URL of each node's HTTP endpoint
+     * @param tls the TLS configuration for new connections
+     * @param limits the limits and timeouts
      */
     public HttpSettings(
             InetSocketAddress listen,

@@ -1,10 +1,10 @@
 package io.locker.server.http;
 
-/** Writes metrics in the text format of Prometheus. Names, labels and help texts are ours, and need no escapes. */
+/** A builder of metrics in the Prometheus text format. Names, labels and help texts are not escaped. */
 public final class PrometheusText {
     private final StringBuilder out = new StringBuilder();
 
-    /** Begins an empty text. */
+    /** Creates an empty builder. */
     public PrometheusText() {}
 
     /**
@@ -32,7 +32,7 @@ public final class PrometheusText {
     }
 
     /**
-     * Begins a metric whose samples follow.
+     * Adds the header of a metric, which must precede its samples.
      *
      * @param name its name
      * @param type such as {@code histogram}

@@ -10,7 +10,7 @@ public record UiSettings(Mode mode, String address) {
     /** The settings of a node without the page. */
     public static final UiSettings OFF = new UiSettings(Mode.OFF, "");
 
-    /** What viewers can do. */
+    /** The level of access that the web page offers. */
     public enum Mode {
         /** The node does not serve the page. */
         OFF,

@@ -53,7 +53,7 @@ public record LogStatus(String address, Term latest, List<String> members, long 
     }
 
     /**
-     * Returns whether this node leads.
+     * Returns whether this node is the leader.
      *
      * @return true if this node believes that it leads
      */

@@ -1,6 +1,9 @@
 package io.locker.server.raft;
 
-/** Is notified when the log writes entries and forces them to disk. Called by one thread; must not block. */
+/**
+ * A listener that is notified when the log writes entries and forces them to disk. Called by one thread; must not
+ * block.
+ */
 public interface FsyncListener {
     /** A listener that does nothing. */
     FsyncListener NONE = new FsyncListener() {};

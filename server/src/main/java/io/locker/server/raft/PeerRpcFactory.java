@@ -9,7 +9,10 @@ import com.alipay.sofa.jraft.util.SPI;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Creates a node's clients for its peers, with TLS if its options require it. Loaded by SOFAJRaft's service loader. */
+/**
+ * A factory for the RPC clients that connect a node to its peers, with TLS if the node's options require it. Loaded by
+ * SOFAJRaft's service loader.
+ */
 @SPI(priority = 1)
 public final class PeerRpcFactory extends BoltRaftRpcFactory {
 

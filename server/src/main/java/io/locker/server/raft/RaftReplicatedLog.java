@@ -31,8 +31,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated log on SOFAJRaft: Raft over TCP, with every entry and vote on disk before it counts. A node with an
- * empty data directory joins only once it is sure that it has lost no data; see {@link BootstrapDecision}.
+ * A replicated log based on SOFAJRaft, which runs Raft over TCP and forces every entry and vote to disk before it takes
+ * effect. A node with an empty data directory joins only once it is sure that it has lost no data; see {@link
+ * BootstrapDecision}.
  */
 public final class RaftReplicatedLog implements ReplicatedLog {
     private static final int CONFIRM_SECONDS = 2;

@@ -36,7 +36,7 @@ public record RaftSettings(Path directory, String address, String listen, Group 
         }
 
         /**
-         * Creates a group of the founders of a new log, or one without known members.
+         * Creates a group from the initial members of a new log; the list is empty if no members are known.
          *
          * @param name the group's name
          * @param members all nodes of a new log; empty to wait until a leader adds this node

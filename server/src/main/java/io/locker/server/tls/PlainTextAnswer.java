@@ -4,12 +4,14 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Tells a client that sends plain text to a TLS port what is wrong, in its own protocol: HTTP/1.1, or HTTP/2. */
+/** The error response, in HTTP/1.1 or HTTP/2, for a client that sends plain text to a TLS port. */
 public final class PlainTextAnswer {
     /** The number of bytes needed to distinguish the protocols. */
     public static final int FIRST_BYTES = 3;
 
-    /** How long the connection stays open afterwards. Closing it while the client sends would lose the response. */
+    /**
+     * How long the connection stays open after the response. Closing it while the client sends would lose the response.
+     */
     public static final long LINGER_MILLIS = 2_000;
 
     private static final String MESSAGE = "This port requires TLS; use https:// or lockers://.";

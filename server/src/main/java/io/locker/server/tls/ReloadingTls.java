@@ -18,8 +18,9 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS configured by files that may be replaced. Each new connection uses the current files, and open connections are
- * not affected. A reload creates new contexts, so no session from an old certificate is resumed with a new one.
+ * A TLS configuration that is reloaded when its files change. Each new connection uses the current files, and open
+ * connections are not affected. A reload creates new contexts, so no session from an old certificate is resumed with a
+ * new one.
  */
 public final class ReloadingTls implements AutoCloseable {
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
@@ -96,7 +97,7 @@ public final class ReloadingTls implements AutoCloseable {
     private record Made<T>(TlsMaterial of, T what) {}
 
     /**
-     * Creates TLS for an incoming connection.
+     * Creates a TLS engine for an incoming connection.
      *
      * @return the server's side of the connection
      */
@@ -116,7 +117,7 @@ public final class ReloadingTls implements AutoCloseable {
     }
 
     /**
-     * Creates TLS for a connection to another node.
+     * Creates a TLS engine for a connection to another node.
      *
      * @param host the host name or IP address that the node's certificate must have
      * @param port the node's port

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The files that TLS needs, all in PEM.
+ * The PEM files that configure TLS.
  *
  * @param certificates the server's certificate, followed by its intermediate certificates
  * @param key its unencrypted key

@@ -42,7 +42,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
     private volatile Consumer<T> listener = fresh -> {};
 
     /**
-     * Derives a value from the contents of files.
+     * A function that derives a value from the contents of files.
      *
      * @param <T> the type of the derived value
      */

@@ -29,7 +29,10 @@ import java.util.stream.Stream;
  * @param runs the runs, the most recently finished first
  */
 public record JobHistory(LockName job, List<JobRun> runs) {
-    /** With one older success, this many runs fit into a value even with the longest names. */
+    /**
+     * The maximum number of recent runs in a history. Together with one older success, they fit into a value even with
+     * the longest names.
+     */
     public static final int MAX_RUNS = 10;
 
     private static final String SUFFIX = "~runs";
@@ -99,7 +102,10 @@ public record JobHistory(LockName job, List<JobRun> runs) {
         }
     }
 
-    /** Adds a run and drops old ones. The last success outlasts any number of failures, up to the maximum age. */
+    /**
+     * Returns a copy with the given run added and old runs removed. The last success outlasts any number of failures,
+     * up to the maximum age.
+     */
     public JobHistory with(JobRun run, Duration maxAge) {
         List<JobRun> all = Stream.concat(Stream.of(run), runs.stream())
                 .filter(each -> each.timing().sinceEnd().compareTo(maxAge) <= 0)
@@ -112,7 +118,7 @@ public record JobHistory(LockName job, List<JobRun> runs) {
     }
 
     /**
-     * Returns the history in an attached value, with the ages that its runs have now.
+     * Returns the history in an attached value, with the ages of its runs brought up to date.
      *
      * @param value the value of any lock
      * @param backendHasClock whether the value's age is known; if not, the ages come from the hosts' wall clocks
@@ -131,7 +137,7 @@ public record JobHistory(LockName job, List<JobRun> runs) {
                 runs.stream().map(run -> run.withAge(age.apply(run.timing()))).toList());
     }
 
-    /** Returns the value to attach. */
+    /** Returns this history encoded as an attached value. */
     public String encode() {
         return HEADER + job.value() + runs.stream().map(JobHistory::encode).collect(Collectors.joining());
     }
@@ -142,7 +148,7 @@ public record JobHistory(LockName job, List<JobRun> runs) {
                 + timing.duration().toMillis() + " " + run.exitCode() + " " + run.token() + " " + run.holder();
     }
 
-    /** Returns the history in a value, without lines that are malformed; empty if the value is something else. */
+    /** Parses a history, skipping malformed lines; returns empty if the text is not a history. */
     public static Optional<JobHistory> decode(String text) {
         List<String> lines = text.lines().toList();
         if (!text.startsWith(HEADER)) {

@@ -15,7 +15,7 @@ import java.time.Instant;
 public record JobRun(String holder, FencingToken token, int exitCode, Timing timing) {
 
     /**
-     * When a command ran.
+     * The start time, age and duration of a run.
      *
      * @param startedAt the start, by the wall clock of the host that ran it
      * @param age the time since the start, by the backend's clock if it has one
@@ -41,7 +41,7 @@ public record JobRun(String holder, FencingToken token, int exitCode, Timing tim
         return exitCode == 0;
     }
 
-    /** Returns this run with another age. */
+    /** Returns a copy of this run with the given age. */
     public JobRun withAge(Duration age) {
         return new JobRun(holder, token, exitCode, new Timing(timing.startedAt(), age, timing.duration()));
     }

@@ -16,7 +16,7 @@ public record RunPurpose(String text, @Nullable String enclosingSession) {
     private static final String SESSION = "[\\p{Graph}&&[^\\]]]{1,128}";
     private static final Pattern NESTED = Pattern.compile("(.*) \\[in (" + SESSION + ")]", Pattern.DOTALL);
 
-    /** Splits the purpose of any claim. */
+    /** Parses the purpose of any claim into its text and its enclosing session, if there is one. */
     public static RunPurpose decode(String purpose) {
         if (!purpose.endsWith("]")) {
             return new RunPurpose(purpose, null);

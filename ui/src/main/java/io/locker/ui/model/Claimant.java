@@ -5,9 +5,9 @@ import io.locker.api.LockInfo.Share;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a holder and a waiter have in common.
+ * The properties common to holders and waiters.
  *
- * @param client who holds or waits
+ * @param client the client that holds or waits
  * @param purpose the stated purpose; may be empty
  * @param inside the session of the enclosing {@code locker run}, or null
  * @param share the mode or the number of permits

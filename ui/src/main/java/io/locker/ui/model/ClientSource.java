@@ -10,7 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads any backend through a client, which it opens on demand. */
+/** A lock source that reads any backend through a client, which is opened on demand. */
 public final class ClientSource implements LockSource {
     private final String address;
     private final Supplier<Locker> opener;

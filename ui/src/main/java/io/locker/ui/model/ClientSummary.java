@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One session, with what it holds and awaits. Does not change after {@link #of} has returned. */
+/** A session, with the locks that it holds and waits for. Does not change after {@link #of} has returned. */
 public final class ClientSummary {
     private final List<LockName> holds = new ArrayList<>();
     private final List<LockName> waitsFor = new ArrayList<>();
@@ -62,7 +62,7 @@ public final class ClientSummary {
         return who.client();
     }
 
-    /** Returns what the backend knows about the session. */
+    /** Returns the liveness of the session, as reported by the backend. */
     public Liveness liveness() {
         return who.liveness();
     }
@@ -82,7 +82,7 @@ public final class ClientSummary {
         return Collections.unmodifiableList(waitsFor);
     }
 
-    /** Returns the start of the longest wait in which the session is held up. */
+    /** Returns the start of the longest wait in which the session is blocked. */
     public Optional<Since> longestWait() {
         return Optional.ofNullable(longestWait);
     }

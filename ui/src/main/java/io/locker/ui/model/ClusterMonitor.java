@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes the nodes of a lock server for any number of viewers. It is independent of the {@link Monitor}, because a
- * dead node must not delay the locks, and the nodes matter most when the locks cannot be read. Thread-safe.
+ * A monitor of the nodes of a lock server, shared by any number of viewers. It is independent of the {@link Monitor},
+ * because a dead node must not delay the locks, and the nodes matter most when the locks cannot be read. Thread-safe.
  */
 public final class ClusterMonitor {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
@@ -29,7 +29,10 @@ public final class ClusterMonitor {
             @Nullable Numbers numbers,
             @Nullable String detail) {}
 
-    /** What a node reports. The lag is the number of entries that it is behind the leader, or null if unknown. */
+    /**
+     * The statistics that a node reports. The lag is the number of entries that it is behind the leader, or null if
+     * unknown.
+     */
     public record Numbers(long term, @Nullable Long lag, int sessions, int locks) {}
 
     /** The result of a read: the nodes, or the reason why there are none. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Sessions that wait for each other. A cycle is never a certain deadlock, because the backend knows neither the time
- * limits of the waits nor what else the clients are doing.
+ * A cycle of sessions that wait for each other. A cycle is never a certain deadlock, because the backend knows neither
+ * the time limits of the waits nor what else the clients are doing.
  *
  * @param edges the edges in order; the first is a wait for a lock
  */
@@ -17,7 +17,7 @@ public record Cycle(List<WaitGraph.Edge> edges) {
         return waits().allMatch(wait -> wait.nested() && !wait.semaphore());
     }
 
-    /** Returns what the cycle means, for people. */
+    /** Returns a human-readable explanation of the cycle. */
     public String explanation() {
         return isLikelyDeadlock()
                 ? "Nested locker run commands wait for each other. This is a deadlock unless one of them has a time"

@@ -22,19 +22,19 @@ public record Event(
     /** The number of an entry, its time on the monitor's clock, and the time of day for display. */
     public record When(long id, long nanos, Instant timeOfDay) {}
 
-    /** The lock, and the client and the grant as far as they are known. */
+    /** The lock that an event concerns, with the client and the fencing token if they are known. */
     public record Subject(
             LockName lock,
             @Nullable String client,
             @Nullable FencingToken token) {}
 
-    /** What was observed. */
+    /** The kind of an event. */
     public enum Kind {
         GRANTED,
-        /** A hold is gone: released, expired, or broken by other means than this monitor. */
+        /** A hold was released, expired, or was broken other than through this monitor. */
         ENDED,
         QUEUED,
-        /** A waiter is gone, and does not hold the lock. */
+        /** A waiter left the queue and does not hold the lock. */
         LEFT,
         DIED,
         BROKEN,

@@ -6,7 +6,9 @@ import io.locker.api.LockName;
 import io.locker.api.LockStatus;
 import java.util.List;
 
-/** The backend, as far as a {@link Monitor} needs it. Methods block, and throw {@link LockException} on failure. */
+/**
+ * The backend operations that a {@link Monitor} requires. Methods block, and throw {@link LockException} on failure.
+ */
 public interface LockSource extends AutoCloseable {
 
     /** Returns the address for display, without secrets. No I/O. */

@@ -17,14 +17,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes one backend for any number of viewers. Viewers are answered from memory. One thread reads the backend in
- * rounds of bounded size, from the first look until ten seconds after the last one. Thread-safe.
+ * A monitor of one backend, shared by any number of viewers. Viewers are answered from memory. One thread reads the
+ * backend in rounds of bounded size, from the first look until ten seconds after the last one. Thread-safe.
  */
 public final class Monitor implements AutoCloseable {
-    /** The default time between the starts of two rounds. */
+    /** The default polling interval. */
     public static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** The default capacity, which fits into the heap of the command. */
+    /** The default maximum number of locks to track, chosen to fit the heap of the {@code locker} command. */
     public static final int MAX_LOCKS = 120_000;
 
     static final Duration IDLE = Duration.ofSeconds(10);
@@ -49,14 +49,14 @@ public final class Monitor implements AutoCloseable {
         this(source, INTERVAL, TimeSource.system());
     }
 
-    /** Creates a monitor with another time between the starts of two rounds. No I/O. */
+    /** Creates a monitor with the given polling interval. No I/O. */
     public Monitor(LockSource source, Duration interval, TimeSource time) {
         this(source, interval, time, MAX_LOCKS);
     }
 
     /**
-     * Creates a monitor with another capacity: the number of locks that it keeps. Contended locks and those with dead
-     * holders may exceed it by a quarter. No I/O.
+     * Creates a monitor with the given polling interval and maximum number of locks to track. Contended locks and those
+     * with dead holders may exceed it by a quarter. No I/O.
      */
     public Monitor(LockSource source, Duration interval, TimeSource time, int capacity) {
         this.capacity = capacity;
@@ -67,7 +67,7 @@ public final class Monitor implements AutoCloseable {
     }
 
     /**
-     * Reads all locks on the calling thread, and contended ones twice, which confirms cycles.
+     * Reads all locks on the calling thread, reading contended locks twice to confirm cycles.
      *
      * @throws LockException if the backend fails
      */
@@ -92,7 +92,7 @@ public final class Monitor implements AutoCloseable {
     }
 
     /**
-     * Returns what is known now, and keeps the reader running. No I/O.
+     * Returns the current view and keeps the background reader running. No I/O.
      *
      * @param visible the locks that the viewer may see, or null for all
      */
@@ -127,7 +127,7 @@ public final class Monitor implements AutoCloseable {
                 : null;
     }
 
-    /** Has the reader read a lock in each round for the next ten seconds. Only the latest 50 names count. No I/O. */
+    /** Includes a lock in every polling round for the next ten seconds. Only the latest 50 names count. No I/O. */
     public synchronized void watch(LockName name) {
         watchedAt.remove(name);
         watchedAt.put(name, time.nanos());

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock as it was last read, with what earlier reads tell about its waits.
+ * A lock as it was last read, with wait times derived from earlier reads.
  *
  * @param name the name of the lock
  * @param claims its holders and waiters
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public record ObservedLock(
         LockName name, Claims claims, int limit, @Nullable Value value, long readAt) {
 
-    /** What a lock is used for, judged by its name and its claims. */
+    /** The kind of a lock, inferred from its name and its claims. */
     public enum Kind {
         LOCK,
         SEMAPHORE,
@@ -40,7 +40,7 @@ public record ObservedLock(
     /** A waiting claim. It is stalled if the previous read found it behind the same grants. */
     public record Waiter(Claimant who, Since since, boolean stalled) {}
 
-    /** The start of an attached value, and its meaning if an election or {@code locker run} attached it. */
+    /** The first part of an attached value, and its decoded form if an election or {@code locker run} attached it. */
     public record Value(
             String text,
             boolean truncated,
@@ -69,14 +69,14 @@ public record ObservedLock(
                 holders().stream().map(Holder::who), waiters().stream().map(Waiter::who));
     }
 
-    /** Returns the waiters that are held up. Dead ones are not, and candidates and shard members wait by design. */
+    /** Returns the blocked waiters. Dead waiters do not count, and candidates and shard members wait by design. */
     public List<Waiter> blocked() {
         return waiters().isEmpty() || (kind() != Kind.LOCK && kind() != Kind.SEMAPHORE)
                 ? List.of()
                 : waiters().stream().filter(waiter -> !waiter.who().isDead()).toList();
     }
 
-    /** Returns whether a waiter is {@linkplain #blocked() held up}. */
+    /** Returns whether a waiter is {@linkplain #blocked() blocked}. */
     public boolean isContended() {
         return !blocked().isEmpty();
     }

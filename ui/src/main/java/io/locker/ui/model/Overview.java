@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks of one round that a viewer may see, and what follows from them. Everything is derived from the visible
- * locks alone, so no count or cycle reveals a hidden one. Immutable.
+ * The locks of one polling round that a viewer may see, and the data derived from them. Everything is derived from the
+ * visible locks alone, so no count or cycle reveals a hidden one. Immutable.
  */
 public final class Overview {
     private static final Comparator<ObservedLock> LONGEST_WAIT_FIRST = Comparator.<ObservedLock, Since>comparing(
@@ -89,7 +89,7 @@ public final class Overview {
                 : new Scan(scan.complete(), locks.size() + jobs.size(), null, scan.pass(), Math.min(1, scan.omitted()));
     }
 
-    /** Returns the locks, without job histories: by longest wait, then those with dead holders, then by name. */
+    /** Returns the locks other than job histories, ordered by longest wait, then dead holders first, then by name. */
     public List<ObservedLock> locks() {
         return locks;
     }
@@ -99,12 +99,12 @@ public final class Overview {
         return isVisible(name) ? find(snapshot, name) : Optional.empty();
     }
 
-    /** Returns the locks at which a waiter is held up, by longest wait. */
+    /** Returns the locks that have a blocked waiter, ordered by longest wait. */
     public List<ObservedLock> contended() {
         return contended;
     }
 
-    /** Returns the number of waiters that are held up. */
+    /** Returns the number of blocked waiters. */
     public int blockedWaiters() {
         return contended.stream().mapToInt(lock -> lock.blocked().size()).sum();
     }
@@ -119,7 +119,7 @@ public final class Overview {
         return deadHolders;
     }
 
-    /** Returns who waits for whom. */
+    /** Returns the wait-for graph of the sessions. */
     public WaitGraph graph() {
         return graph;
     }
@@ -129,12 +129,12 @@ public final class Overview {
         return clients;
     }
 
-    /** Returns the locks that have the form of an election. */
+    /** Returns the locks that appear to be used for leader elections. */
     public List<ObservedLock> elections() {
         return elections;
     }
 
-    /** Returns the shard groups, by name. */
+    /** Returns the shard groups, ordered by name. */
     public List<ShardAssignment> shardGroups() {
         return shardGroups;
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of the reader through all names.
+ * The progress of a scan of all lock names.
  *
  * @param complete whether it has passed over all names since it started, or since the last failure
  * @param read the number of locks in the last pass, or so far in an incomplete one

@@ -3,7 +3,7 @@ package io.locker.ui.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A search for a substring, regardless of case.
+ * A case-insensitive substring search.
  *
  * @param text the substring; empty matches everything
  */

@@ -15,7 +15,7 @@ public record Since(long nanos, boolean atLeast) implements Comparable<Since> {
         return Duration.ofNanos(Math.max(0, now - nanos));
     }
 
-    /** Orders the earlier start first. */
+    /** Compares two starts, ordering the earlier one first. */
     @Override
     public int compareTo(Since other) {
         return Long.signum(nanos - other.nanos);

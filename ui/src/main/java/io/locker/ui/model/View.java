@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** What one viewer sees at one moment. Immutable. */
+/** A snapshot of the monitored state, as visible to one viewer. Immutable. */
 public final class View {
     private final String address;
     private final Overview overview;
@@ -17,7 +17,7 @@ public final class View {
 
     /** Whether the overview is current. */
     public enum State {
-        /** Nothing has been read yet, so an empty overview means nothing. */
+        /** Nothing has been read yet, so an empty overview does not imply that there are no locks. */
         STARTING,
         LIVE,
         /** The last read failed or is overdue. The overview is the last known one. */
@@ -37,7 +37,7 @@ public final class View {
         return address;
     }
 
-    /** Returns the locks, and what follows from them. */
+    /** Returns the locks and the data derived from them. */
     public Overview overview() {
         return overview;
     }

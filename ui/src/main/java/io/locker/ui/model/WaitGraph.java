@@ -18,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which session waits for which. Locks are not read atomically, so only a wait that two reads found unchanged can be
+ * The wait-for graph of sessions. Locks are not read atomically, so only a wait that two reads found unchanged can be
  * part of a cycle. Immutable.
  */
 public final class WaitGraph {
@@ -32,17 +32,19 @@ public final class WaitGraph {
     private final Set<LockName> locksInCycles = new HashSet<>();
     private final Set<String> sessionsInCycles = new HashSet<>();
 
-    /** Why one session waits for another. */
+    /** The reason why one session waits for another. */
     public enum Reason {
-        /** The other holds the lock. */
+        /** The other session holds the lock. */
         HOLDS,
-        /** The other is ahead in the queue, and no holder conflicts. */
+        /** The other session is ahead in the queue, and no holder conflicts. */
         QUEUED,
         /** The session is a {@code locker run} whose command started the other. */
         ENCLOSES
     }
 
-    /** One session waits for another. The wait is null for {@link Reason#ENCLOSES}. */
+    /**
+     * An edge from a waiting session to the session that it waits for. The wait is null for {@link Reason#ENCLOSES}.
+     */
     public record Edge(
             Reason reason, Client from, Client to, @Nullable Wait waiting) {}
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Serves the files of the page. They contain no data, so they need no login. */
+/** The handler for the static files of the web page. They contain no data, so they need no login. */
 public final class PageFiles {
     private static final Pattern NAME = Pattern.compile("[a-z0-9-]+\\.(html|css|js|svg)");
     private static final Map<String, String> TYPES =
@@ -16,7 +16,10 @@ public final class PageFiles {
 
     private PageFiles() {}
 
-    /** Answers a request that is not {@linkplain UiRequest#isForApi() for data}. Reads from the class path. */
+    /**
+     * Returns the response to a request that is not an {@linkplain UiRequest#isForApi() API request}. Reads from the
+     * class path.
+     */
     public static UiResponse answer(UiRequest request) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             return UiResponse.error(405, "bad-method", "This path requires another method. method=GET");

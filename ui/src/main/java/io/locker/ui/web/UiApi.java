@@ -38,7 +38,7 @@ public final class UiApi {
         this.cluster = cluster;
     }
 
-    /** Answers a request {@linkplain UiRequest#isForApi() for data}. */
+    /** Returns the response to an {@linkplain UiRequest#isForApi() API request}. */
     public UiResponse answer(UiRequest request, Viewer viewer) {
         String route = request.path().substring("api/".length());
         try {

@@ -1,7 +1,7 @@
 package io.locker.ui.web;
 
 /**
- * A request of the page.
+ * An HTTP request from the web page.
  *
  * @param method the HTTP method
  * @param target the path relative to the page, and the query, as they were sent: {@code api/locks?q=a%2Fb}
@@ -10,7 +10,7 @@ package io.locker.ui.web;
  */
 public record UiRequest(String method, String target, String contentType, String body) {
 
-    /** Returns whether the request is for data, which need a {@link Viewer}, instead of a file of the page. */
+    /** Returns whether the request is for the API, which requires a {@link Viewer}, rather than for a static file. */
     public boolean isForApi() {
         return target.startsWith("api/");
     }

@@ -32,7 +32,7 @@ public record UiResponse(int status, String type, String text) {
         return new UiResponse(status, "application/json", object.toString());
     }
 
-    /** Returns an error with a code for the page and a message for people. */
+    /** Returns an error response with a machine-readable code and a human-readable message. */
     public static UiResponse error(int status, String code, String message) {
         return json(status, new JsonObject().put("error", code).put("message", message));
     }

@@ -24,8 +24,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the page over plain HTTP. A random token, made at start-up, is the only login. It is required to break a lock,
- * and also to read unless the server listens on a loopback address.
+ * A server that serves the web page over plain HTTP. A random token, made at start-up, is the only login. It is
+ * required to break a lock, and also to read unless the server listens on a loopback address.
  */
 public final class UiServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(UiServer.class.getName());
@@ -87,12 +87,12 @@ public final class UiServer implements AutoCloseable {
                 + server.getAddress().getPort() + "/");
     }
 
-    /** Returns the address of the page, with the token in its fragment if the token is of use. */
+    /** Returns the address of the page, with the token in its fragment if reading or breaking locks requires it. */
     public URI loginUrl() {
         return access.allowBreak() || access.readsNeedToken() ? URI.create(url() + "#token=" + token) : url();
     }
 
-    /** Returns the token. */
+    /** Returns the login token. */
     public String token() {
         return token;
     }
@@ -166,7 +166,7 @@ public final class UiServer implements AutoCloseable {
         }
     }
 
-    /** Stops listening, and ends all connections. */
+    /** Stops listening and closes all connections. */
     @Override
     public void close() {
         server.stop(0);

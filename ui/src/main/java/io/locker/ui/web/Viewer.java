@@ -12,12 +12,12 @@ public interface Viewer {
     /** Whether the page offers to break locks. */
     enum Breaking {
         OFF,
-        /** Breaking is switched on, but the viewer has not logged in. */
+        /** Breaking locks is enabled, but the viewer has not logged in. */
         LOGIN,
         ON
     }
 
-    /** Returns the user's name, if the transport knows users. */
+    /** Returns the user's name, if the transport identifies users. */
     default Optional<String> user() {
         return Optional.empty();
     }

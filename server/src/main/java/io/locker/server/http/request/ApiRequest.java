@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 public sealed interface ApiRequest {
 
     /**
-     * Identifies a request within a session, so that it is executed only once.
+     * The identifier of a request within a session, which ensures that the request is executed only once.
      *
      * @param session the session
      * @param number the number of the request within the session, from 1
@@ -33,7 +33,7 @@ public sealed interface ApiRequest {
     }
 
     /**
-     * The options of an acquire.
+     * The options of an acquire request.
      *
      * @param demand the mode or the permits
      * @param origin the holder's name and purpose

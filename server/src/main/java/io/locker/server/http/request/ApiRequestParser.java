@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Parses and validates API requests. Uses no I/O and no clock. */
+/** A validating parser of API requests. Uses no I/O and no clock. */
 public final class ApiRequestParser {
     static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
     static final int MOST_NAMES = 1_000;

@@ -15,7 +15,7 @@ public record HttpSessionId(boolean ofOneHold, long leaseMillis, String word) {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._~-]{1,64}");
     private static final Pattern FORM = Pattern.compile("(hold|client)\\.([1-9][0-9]{0,9})\\.([A-Za-z0-9._~-]{1,64})");
 
-    /** Returns whether a text is valid as the unique part of an id. */
+    /** Returns whether a string is valid as the unique part of an id. */
     public static boolean isWord(String text) {
         return WORD.matcher(text).matches();
     }

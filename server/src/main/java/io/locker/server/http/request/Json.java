@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and writes JSON. A request is one flat object; a response consists of maps, lists and plain values. */
+/**
+ * Static methods for reading and writing JSON. A request is one flat object; a response consists of maps, lists and
+ * plain values.
+ */
 public final class Json {
     /** Stands for null, which many encoders write for a field that is not set. */
     static final Object ABSENT = new Object();

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What is answered to a request.
+ * An HTTP response.
  *
  * @param status the status code
  * @param type the type of the body
@@ -26,7 +26,7 @@ public record Response(int status, String type, byte[] body, Map<String, String>
         return new Response(status, TEXT, text.getBytes(StandardCharsets.UTF_8), Map.of());
     }
 
-    /** The same with one more header. */
+    /** Returns a copy with the given header added. */
     public Response with(String header, String value) {
         Map<String, String> more = new LinkedHashMap<>(headers);
         more.put(header, value);

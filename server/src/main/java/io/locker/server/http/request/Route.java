@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What can be asked for: a method and the form of a path. */
+/** A route of the HTTP API: a method and a path template. */
 public enum Route {
     ACQUIRE("POST", "/v1/locks/{name}/acquire"),
     TAKE_TICKET("POST", "/v1/locks/{name}/ticket"),
@@ -35,10 +35,10 @@ public enum Route {
     private final String path;
 
     /**
-     * A path that has a route.
+     * The result of matching a request to a route.
      *
-     * @param route what is asked for
-     * @param variable what stands in the path for the name, with its escapes; empty if there is no name
+     * @param route the matching route
+     * @param variable the lock name or session id in the path, still percent-encoded; empty if there is none
      */
     public record Found(Route route, String variable) {}
 
@@ -55,7 +55,9 @@ public enum Route {
         return path;
     }
 
-    /** Says whether the node answers it by itself. Only {@link #CLUSTER} of these looks at who asks. */
+    /**
+     * Returns whether the node handles this route locally. Of these, only {@link #CLUSTER} authenticates the client.
+     */
     public boolean isOfNode() {
         return this == OPENAPI
                 || this == HEALTH
@@ -65,14 +67,14 @@ public enum Route {
                 || this == CLUSTER;
     }
 
-    /** Says whether it is answered to everybody, without looking at who asks. */
+    /** Returns whether this route is served without authentication. */
     public boolean isForAll() {
         return isOfNode() && this != CLUSTER;
     }
 
     /**
-     * Finds what a request asks for. A name may have slashes in it; a last part that is a verb is the verb, unless
-     * there is nothing before it. HEAD is answered wherever GET is, as health checks ask by it.
+     * Returns the route that matches a request. A name may contain slashes; a last segment that is a verb is treated as
+     * the verb, unless nothing precedes it. HEAD is accepted wherever GET is, because health checks use it.
      *
      * @param method the method
      * @param rawPath the path, with its escapes
