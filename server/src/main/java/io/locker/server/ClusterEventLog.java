@@ -35,7 +35,7 @@ final class ClusterEventLog {
         List<String> sorted = status.members().stream().distinct().sorted().toList();
         if (!sorted.isEmpty() && !sorted.equals(members)) {
             members = sorted;
-            out.accept(Level.INFO, "The cluster has these members. members=" + String.join(",", members));
+            out.accept(Level.INFO, "The list of cluster members was updated. members=" + String.join(",", members));
             warnOfSettings();
         }
         // A node that waits to be taken in says so itself.
@@ -43,8 +43,8 @@ final class ClusterEventLog {
         if (leaderlessLooks == LOOKS_BEFORE_WARNING) {
             out.accept(
                     Level.WARNING,
-                    "No leader is known; a majority of the members must run and reach each other. members="
-                            + String.join(",", members));
+                    "No leader is known; a majority of the members must be running and able to reach each other."
+                            + " members=" + String.join(",", members));
         }
         if (responding.isEmpty()) {
             silentLooks.clear();
@@ -59,8 +59,8 @@ final class ClusterEventLog {
         if (members.size() > 1 && foundsAlone) {
             out.accept(
                     Level.WARNING,
-                    "This node's --nodes names only itself, so it could begin a second cluster if it lost its disk."
-                            + " Restart it with all nodes in --nodes.");
+                    "--nodes lists only this node, which could therefore create a second cluster if it lost its disk."
+                            + " Restart the node with all nodes in --nodes.");
         }
     }
 
@@ -68,9 +68,9 @@ final class ClusterEventLog {
         long before = silentLooks.getOrDefault(member, 0L);
         silentLooks.put(member, responds ? 0 : before + 1);
         if (responds && before >= LOOKS_BEFORE_WARNING) {
-            out.accept(Level.INFO, "A member responds again. node=" + member);
+            out.accept(Level.INFO, "A member is responding again. node=" + member);
         } else if (!responds && before + 1 == LOOKS_BEFORE_WARNING) {
-            out.accept(Level.WARNING, "A member does not respond. node=" + member);
+            out.accept(Level.WARNING, "A member is not responding. node=" + member);
         }
     }
 

@@ -79,21 +79,23 @@ final class NodeMetrics implements FsyncListener, TableObserver {
         Sample sample = latest;
         TableStatistics table = sample.table();
         waits.write(out, "locker_wait_seconds", "how long claims waited in a queue, until granted or withdrawn");
-        out.gauge("locker_waiters", "claims that wait", table.waiters());
-        out.gauge("locker_longest_queue", "claims that wait for the most contended lock", table.longestQueue());
+        out.gauge("locker_waiters", "waiting claims", table.waiters());
+        out.gauge("locker_longest_queue", "claims waiting for the most contended lock", table.longestQueue());
         out.gauge("locker_oldest_hold_seconds", "the age of the oldest hold", table.oldestHoldMicros() / 1e6);
-        out.gauge("locker_table_bytes", "estimated heap of sessions, locks and claims", table.bytes());
-        out.gauge("locker_table_limit_bytes", "beyond this the node refuses sessions and claims", tableLimit);
+        out.gauge("locker_table_bytes", "estimated heap used by sessions, locks and claims", table.bytes());
+        out.gauge("locker_table_limit_bytes", "the table size above which new sessions and claims are refused",
+                tableLimit);
         out.gauge("locker_raft_unreachable_members", "members that do not respond to the leader", sample.unreachable());
         fsyncs.write(out, "locker_fsync_seconds", "how long it took to write log entries and force them to disk");
         out.gauge("locker_fsync_running_seconds", "the age of the write in progress", runningFsyncNanos() / 1e9);
-        out.gauge("locker_disk_free_bytes", "usable space in the file system of the data", sample.diskFree());
-        out.gauge("locker_disk_size_bytes", "the size of the file system of the data", sample.diskSize());
+        out.gauge("locker_disk_free_bytes", "usable space on the data directory's file system", sample.diskFree());
+        out.gauge("locker_disk_size_bytes", "the size of the data directory's file system", sample.diskSize());
         Runtime java = Runtime.getRuntime();
-        out.gauge("locker_heap_used_bytes", "heap in use, with garbage", java.totalMemory() - java.freeMemory());
-        out.gauge("locker_heap_max_bytes", "the limit of the heap", java.maxMemory());
+        out.gauge("locker_heap_used_bytes", "heap in use, including garbage", java.totalMemory() - java.freeMemory());
+        out.gauge("locker_heap_max_bytes", "the maximum heap size", java.maxMemory());
         out.counter(
-                "locker_sessions_expired_total", "sessions that expired while this node led", expiredSessions.sum());
+                "locker_sessions_expired_total", "sessions that expired while this node was the leader",
+                expiredSessions.sum());
         out.header("locker_build_info", "gauge", "always 1; the label has the version of this node");
         out.sample("locker_build_info{version=\"" + VERSION + "\"}", 1);
         writeExpiry(out);

@@ -49,7 +49,7 @@ public final class WarmUp {
     private static void runAndLog(TimeSource time) {
         try {
             int grants = run(time, LONGEST, ROUNDS);
-            LOG.log(System.Logger.Level.INFO, "The warm-up has ended. grants=" + grants);
+            LOG.log(System.Logger.Level.INFO, "The warm-up has finished. grants=" + grants);
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "The warm-up failed, so the first requests will be slower.", e);
         }

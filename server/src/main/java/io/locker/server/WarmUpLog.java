@@ -75,7 +75,7 @@ final class WarmUpLog implements ReplicatedLog {
     }
 
     private static CompletableFuture<Void> noOtherMember() {
-        return CompletableFuture.failedFuture(new LogException("The log of the warm-up has only one member.", null));
+        return CompletableFuture.failedFuture(new LogException("The warm-up log has only one member.", null));
     }
 
     @Override

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class ClusterEventLogTest {
-    private static final String MEMBERS = "INFO The cluster has these members. members=a,b,c";
+    private static final String MEMBERS = "INFO The list of cluster members was updated. members=a,b,c";
 
     private final List<String> lines = new ArrayList<>();
     private final ClusterEventLog log = new ClusterEventLog((level, line) -> lines.add(level + " " + line), false);
@@ -31,7 +31,9 @@ final class ClusterEventLogTest {
         assertThat(log.unreachable()).isZero();
         assertThat(lines)
                 .containsExactly(
-                        MEMBERS, "WARNING A member does not respond. node=c", "INFO A member responds again. node=c");
+                        MEMBERS,
+                        "WARNING A member is not responding. node=c",
+                        "INFO A member is responding again. node=c");
     }
 
     @Test

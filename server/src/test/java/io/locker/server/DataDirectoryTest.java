@@ -111,7 +111,7 @@ final class DataDirectoryTest {
                     () -> server.status().log().waitsFor().orElse("").contains("missing="));
             HttpResponse<String> ready = get(self, "/readyz");
             assertThat(ready.statusCode()).isEqualTo(503);
-            assertThat(ready.body()).contains("do not respond. missing=" + missing.peer());
+            assertThat(ready.body()).contains("are not responding. missing=" + missing.peer());
             assertThat(get(self, "/healthz").statusCode()).isEqualTo(200);
         }
     }

@@ -114,7 +114,8 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
     private NotPermittedException denied(AdmittedUser entrant, String what) {
         audit.turnedAway(entrant.user().name(), entrant.credentials.from(), what);
         return new NotPermittedException(
-                "The user may not do this. user=" + entrant.user() + " verb=\"" + what + "\"", null);
+                "The user does not have the required permission. user=" + entrant.user() + " verb=\"" + what + "\"",
+                null);
     }
 
     /** Returns who comes; throws NotAuthenticatedException. */
@@ -124,7 +125,7 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
                 boolean shown = credentials.hasAuthorization();
                 return new NotAuthenticatedException(
                         shown
-                                ? "The server does not know this token."
+                                ? "The access token is not recognized."
                                 : "The server requires a token or a client certificate.");
             });
         } catch (NotAuthenticatedException e) {

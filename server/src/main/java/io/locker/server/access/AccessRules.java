@@ -146,13 +146,15 @@ final class AccessRules {
             boolean administers = verbs.length == 1 && verbs[0].equals(Permission.ADMINISTER.toString());
             if (administers != (words.length == 2 || (administers && words[2].startsWith("#")))) {
                 throw new IllegalArgumentException(
-                        "Names must follow the verbs, and administer must stand alone, without names. user=" + checked);
+                        "The verbs must be followed by a name pattern, except administer, which must appear alone."
+                                + " user=" + checked);
             }
             NamePattern names = administers ? NO_NAMES : names(number, ConfigLineReader.withoutRemark(words[2]));
             for (String word : verbs) {
                 Permission verb = Permission.parse(word);
                 if (verb == Permission.ADMINISTER && !administers) {
-                    throw new IllegalArgumentException("The verb administer must stand alone, without names.");
+                    throw new IllegalArgumentException(
+                            "The verb administer must not be combined with other verbs or with names.");
                 }
                 allowed.putIfAbsent(new Allowed(subject, verb, names), number);
             }

@@ -46,13 +46,15 @@ final class CommandAuthorizer {
     void require(Permission verb, String lock) throws Denied {
         if (!rights.may(verb, lock)) {
             throw new Denied(
-                    verb, lock, "The user may not do this. user=" + user + " verb=" + verb + " lock=\"" + lock + "\"");
+                    verb, lock, "The user does not have the required permission. user=" + user + " verb="
+                            + verb + " lock=\"" + lock + "\"");
         }
     }
 
     private void requireSomewhere(Permission verb) throws Denied {
         if (!rights.mayAnywhere(verb)) {
-            throw new Denied(verb, "", "The user may not do this. user=" + user + " verb=" + verb);
+            throw new Denied(verb, "", "The user does not have the required permission. user=" + user + " verb="
+                    + verb);
         }
     }
 
@@ -93,7 +95,8 @@ final class CommandAuthorizer {
             throw new Denied(
                     Permission.ACQUIRE,
                     "",
-                    "A user who may only share some names must not attach values or perform merged work. user=" + user
+                    "Attaching values and performing merged work require the acquire permission on every name that the"
+                            + " user may share. user=" + user
                             + " verb=" + Permission.ACQUIRE);
         }
     }

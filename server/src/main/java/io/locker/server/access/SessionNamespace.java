@@ -52,7 +52,7 @@ final class SessionNamespace {
         }
         if (session.isEmpty() || session.length() > longest) {
             throw new NotPermittedException(
-                    "A session id of this user must have 1 to " + longest + " characters. user=" + user + " length="
+                    "This user's session ids must have 1 to " + longest + " characters. user=" + user + " length="
                             + session.length(),
                     null);
         }

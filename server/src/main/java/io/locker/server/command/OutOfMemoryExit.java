@@ -30,10 +30,10 @@ final class OutOfMemoryExit extends Handler implements Thread.UncaughtExceptionH
     private static final long PAUSE_MILLIS = 1_000;
 
     /** Made while there is memory. */
-    private final byte[] sentence =
-            ("locker server: The node is out of memory and exits; raise the heap with LOCKER_JAVA_OPTIONS=-Xmx..."
-                            + " heapBytes=" + Runtime.getRuntime().maxMemory() + "\n")
-                    .getBytes(StandardCharsets.UTF_8);
+    private final byte[] sentence = ("locker server: The node is out of memory and is exiting; increase the heap"
+                    + " size with LOCKER_JAVA_OPTIONS=-Xmx... heapBytes="
+                    + Runtime.getRuntime().maxMemory() + "\n")
+            .getBytes(StandardCharsets.UTF_8);
 
     /** Seen by others, as far as a compiler knows: it would leave out what nobody can look at. */
     private final AtomicReferenceArray<byte @Nullable []> probed = new AtomicReferenceArray<>(PROBES);

@@ -19,7 +19,7 @@ final class RestoreCommand {
         try {
             if (words.isEmpty() || words.get(0).startsWith("--")) {
                 throw new SettingException(
-                        "The backup file is missing. Usage: locker server restore FILE --cluster NAME ...");
+                        "A back-up file must be specified. Usage: locker server restore FILE --cluster NAME ...");
             }
             file = Path.of(words.get(0));
             Settings settings = Settings.read(words.subList(1, words.size()), environment);

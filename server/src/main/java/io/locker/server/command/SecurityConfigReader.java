@@ -42,7 +42,8 @@ final class SecurityConfigReader {
             default -> throw settings.refuse(Setting.UI, "The value must be off, read or break.");
         };
         if (mode == UiSettings.Mode.BREAK && !hasLogin) {
-            throw settings.refuse(Setting.UI, "Breaking locks on the page needs a login, so it requires access-rules.");
+            throw settings.refuse(
+                    Setting.UI, "The value break requires access-rules, because users must log in to break locks.");
         }
         return mode;
     }

@@ -111,7 +111,7 @@ final class ServerConfigReader {
         if (!literal.normalize().equals(meant.normalize()) && Files.isDirectory(literal.resolve("log"))) {
             throw settings.refuse(
                     Setting.DATA,
-                    "An earlier version kept the log in a directory named after the unparsed value; move it to"
+                    "An earlier version kept the log in a directory named after the unparsed value; move the log to"
                             + " the intended directory, or delete it. found=\"" + literal + "\" meant=\"" + meant
                             + '"');
         }

@@ -82,7 +82,7 @@ public final class ServerMain {
         if (checksOnly) {
             return check(config, security, out);
         }
-        LOG.log(System.Logger.Level.INFO, "The node starts. node=" + config.self() + " data=" + config.data());
+        LOG.log(System.Logger.Level.INFO, "The node is starting. node=" + config.self() + " data=" + config.data());
         try (LockerServer server = LockerServer.start(config, security, httpLimits)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server::close, STOPS_WITHIN), "locker-stop"));
             if (logHolds) {
@@ -140,7 +140,7 @@ public final class ServerMain {
 
     static int end(int code, Exception why) {
         System.err.println("locker server: " + why.getMessage());
-        LOG.log(System.Logger.Level.DEBUG, "The node has ended.", why);
+        LOG.log(System.Logger.Level.DEBUG, "The node has stopped.", why);
         return code;
     }
 }

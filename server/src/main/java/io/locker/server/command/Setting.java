@@ -73,7 +73,7 @@ enum Setting {
     WARM_UP(
             "true|false",
             "true",
-            "Whether the node warms its code up before it prints `ready`. It serves clients meanwhile."),
+            "Whether the node warms up the JVM before it prints `ready`. Clients are served during the warm-up."),
     LOG_FORMAT("text|json", "text", "The format of the log on standard error."),
     LOG_HOLDS("true|false", "false", "Whether the leader logs each grant and each end of a hold.");
 

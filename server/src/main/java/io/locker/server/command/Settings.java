@@ -55,7 +55,7 @@ final class Settings {
         for (int i = 0; i < words.size(); i++) {
             String word = words.get(i);
             if (!word.startsWith("--")) {
-                throw new SettingException("A setting begins with two dashes. word=" + word);
+                throw new SettingException("Unexpected argument; a setting must begin with two dashes. word=" + word);
             }
             int equals = word.indexOf('=');
             String key = equals < 0 ? word.substring(2) : word.substring(2, equals);
@@ -73,10 +73,10 @@ final class Settings {
                 i++;
                 text = words.get(i);
             } else {
-                throw new SettingException("The setting has no value. setting=" + word);
+                throw new SettingException("The setting requires a value. setting=" + word);
             }
             if (line.put(key, text) != null) {
-                throw new SettingException("The setting stands twice on the command line. setting=--" + key);
+                throw new SettingException("A setting must not be repeated on the command line. setting=--" + key);
             }
             setting.ifPresent(known -> found.put(known, new Found(text, "--" + key)));
         }
@@ -89,14 +89,16 @@ final class Settings {
             file = ShellValueParser.read(written, environment).path(environment);
         } catch (IllegalArgumentException e) {
             throw new SettingException(
-                    "The file of settings cannot be read. file=" + written + " detail=" + e.getMessage(), e);
+                    "The configuration file cannot be read. file=" + written + " detail=" + e.getMessage(), e);
         }
         Map<Setting, Found> there = new EnumMap<>(Setting.class);
         for (SettingsFile.Line line : new SettingsFile(file).read()) {
             Setting setting = Setting.of(line.key()).orElseThrow(() -> unknown(line.key(), line.where()));
             Found earlier = there.put(setting, new Found(line.text(), line.where()));
             if (earlier != null && !earlier.text().equals(line.text())) {
-                warnings.add("The setting stands twice in the file; the later line counts. setting=" + line.key()
+                warnings.add(
+                        "The setting appears twice in the configuration file; the later value is used. setting="
+                                + line.key()
                         + " first=\"" + earlier.where() + "\" second=\"" + line.where() + '"');
             }
         }
@@ -147,7 +149,7 @@ final class Settings {
     }
 
     String required(Setting setting) {
-        return text(setting).orElseThrow(() -> refuse(setting, "It is needed."));
+        return text(setting).orElseThrow(() -> refuse(setting, "The setting is required."));
     }
 
     int number(Setting setting, int least, int most) {
@@ -160,7 +162,7 @@ final class Settings {
         } catch (NumberFormatException e) {
             // said below
         }
-        throw refuse(setting, "It is a number from " + least + " to " + most + ".");
+        throw refuse(setting, "The value must be a number from " + least + " to " + most + ".");
     }
 
     Duration duration(Setting setting, TimeUnit defaultUnit, Duration min, Duration max) {
@@ -168,7 +170,8 @@ final class Settings {
                 .filter(read -> read.compareTo(min) >= 0 && read.compareTo(max) <= 0)
                 .orElseThrow(() -> refuse(
                         setting,
-                        "It is a duration from " + DurationText.of(min) + " to " + DurationText.of(max) + "."));
+                        "The value must be a duration from " + DurationText.of(min) + " to "
+                                + DurationText.of(max) + "."));
     }
 
     /** Returns a file or directory from the root on. */
@@ -180,15 +183,15 @@ final class Settings {
         return switch (required(setting)) {
             case "true" -> true;
             case "false" -> false;
-            default -> throw refuse(setting, "It is true or false.");
+            default -> throw refuse(setting, "The value must be true or false.");
         };
     }
 
     /** Says that a setting makes no sense. */
     SettingException refuse(Setting setting, String why) {
         Found one = found.get(setting);
-        return new SettingException("The setting has no such value. setting=" + setting.key() + " value="
+        return new SettingException("The setting is invalid. setting=" + setting.key() + " value="
                 + written(setting).map(ConfigLineReader::strip).orElse(setting.usual()) + " where=\""
-                + (one == null ? "usual" : one.where()) + "\" detail=" + why);
+                + (one == null ? "default" : one.where()) + "\" detail=" + why);
     }
 }

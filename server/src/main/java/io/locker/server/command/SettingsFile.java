@@ -52,7 +52,7 @@ final class SettingsFile {
     }
 
     private static SettingException unreadable(String where, Exception why) {
-        return new SettingException("The file of settings cannot be read. file=" + where + " detail=" + why, why);
+        return new SettingException("The configuration file cannot be read. file=" + where + " detail=" + why, why);
     }
 
     /** Hands on each line with those that belong to it, because the one before ends with a backslash. */

@@ -38,7 +38,7 @@ final class SettingsHelp {
     /** For the documents. */
     static String table() {
         StringBuilder table =
-                new StringBuilder("| Command line and file | Environment | Default | What it is |\n|--|--|--|--|\n");
+                new StringBuilder("| Command line and file | Environment | Default | Description |\n|--|--|--|--|\n");
         for (Setting setting : Setting.values()) {
             table.append("| `--")
                     .append(setting.key())

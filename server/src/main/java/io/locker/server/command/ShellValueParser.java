@@ -46,7 +46,7 @@ final class ShellValueParser {
             text = remark.find() ? ConfigLineReader.strip(text.substring(0, remark.start())) : text;
         }
         if (text.isEmpty()) {
-            throw new IllegalArgumentException("The value is empty; give a value or omit the setting.");
+            throw new IllegalArgumentException("The value is empty; specify a value or omit the setting.");
         }
         if (quote == '\'') {
             return new ShellValueParser(text, true);

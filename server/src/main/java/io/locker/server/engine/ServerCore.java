@@ -193,7 +193,7 @@ final class ServerCore {
             backlog.add(call);
         } else {
             call.fail(new LimitReachedException(
-                    "The server has no memory for more sessions or claims; raise its heap. locks="
+                    "The server has no memory for more sessions or claims; increase its heap size. locks="
                             + served.table().locks().size() + " sessions="
                             + served.table().openSessions() + " limit=" + limits.tableBytes()));
         }
@@ -475,7 +475,7 @@ final class ServerCore {
         return leadership == null
                 ? new NotServingException("This node is not the leader. node=" + node, leader)
                 : new NotServingException(
-                        "This node has just been elected, and does not serve clients yet. node=" + node, leader);
+                        "This node has just been elected and is not serving clients yet. node=" + node, leader);
     }
 
     /** Returns the sessions that are told on a connection what happens, for tests. */

@@ -199,7 +199,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     public ReplicatedLog log() {
         ReplicatedLog present = log;
         if (present == null) {
-            throw new IllegalStateException("The log is being opened.");
+            throw new IllegalStateException("The log is not open yet.");
         }
         return present;
     }
@@ -492,7 +492,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.log(System.Logger.Level.WARNING, "No other node leads yet; the remaining nodes will elect one.", e);
+            LOG.log(System.Logger.Level.WARNING, "Leadership transfer failed; the other nodes will elect a leader.", e);
         }
     }
 }

@@ -47,7 +47,7 @@ record ServerLogEntry(long time, LogEntry entry) {
             long time = Long.parseLong(text, MAGIC.length(), end, 10);
             return new ServerLogEntry(time, LogEntryCodec.decode(text.substring(end + 1)));
         } catch (NumberFormatException e) {
-            throw new UnreadableDataException("The time of the entry cannot be read.", e);
+            throw new UnreadableDataException("The log entry has an invalid timestamp.", e);
         }
     }
 }

@@ -83,7 +83,9 @@ public final class GroupCache implements AutoCloseable {
         try {
             accept(directory.members(source.groups()));
         } catch (IOException | RuntimeException e) {
-            report("The directory cannot be read; its last response applies until it expires. detail=" + e);
+            report(
+                    "The group directory cannot be read; its last response is used until that response expires. detail="
+                            + e);
         } finally {
             firstLookUp.complete(true);
             nextLookUp = later(time.nanos() + source.refresh().toNanos(), this::refresh);
@@ -98,12 +100,13 @@ public final class GroupCache implements AutoCloseable {
         expiry = later(fresh.expiresAt(), this::expire);
         Set<String> missing = new TreeSet<>(source.groups());
         missing.removeAll(members.keySet());
-        report(missing.isEmpty() ? "" : "The directory must have exactly one group of this name. groups=" + missing);
+        report(missing.isEmpty() ? "" : "The group directory must contain exactly one group with each of these names."
+                + " groups=" + missing);
         onChange.run();
     }
 
     private void expire() {
-        report("The directory's last response has expired, so its groups count as empty.");
+        report("The group directory's last response has expired, so its groups are treated as empty.");
         onChange.run();
     }
 
@@ -122,7 +125,7 @@ public final class GroupCache implements AutoCloseable {
         }
         trouble = now;
         if (now.isEmpty()) {
-            LOG.log(Level.INFO, "The directory responds for all its groups again. address=" + source.address());
+            LOG.log(Level.INFO, "All groups can be read from the group directory again. address=" + source.address());
         } else {
             LOG.log(Level.ERROR, now + " address=" + source.address());
         }

@@ -194,7 +194,7 @@ record LdapGroupDirectory(
         try {
             context.close();
         } catch (NamingException e) {
-            LOG.log(Level.DEBUG, "A connection to LDAP did not close cleanly.", e);
+            LOG.log(Level.DEBUG, "An LDAP connection did not close cleanly.", e);
         }
     }
 }

@@ -230,7 +230,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     }
 
     private void fail(RuntimeException why) {
-        LOG.log(Level.ERROR, "A client could not be served.", why);
+        LOG.log(Level.ERROR, "Failed to serve a client.", why);
         endWith(GrpcErrors.broken());
     }
 

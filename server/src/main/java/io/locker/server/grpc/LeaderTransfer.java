@@ -58,7 +58,7 @@ final class LeaderTransfer {
         if (target.isEmpty() ? otherLeads : leader.equals(target)) {
             result.complete(null);
         } else if (otherLeads) {
-            throw failure("Another node was elected instead.", " leader=" + leader);
+            throw failure("A node other than the requested one was elected leader.", " leader=" + leader);
         } else if (time.nanos() - began > LIMIT_NANOS) {
             throw failure("No other node was elected in time.", " leader=" + (leader.isEmpty() ? "?" : leader));
         } else if (status.serves() && (!asked || time.nanos() - askedAt > RETRY_NANOS)) {
@@ -82,8 +82,9 @@ final class LeaderTransfer {
                 .toList();
         if (responding.isEmpty()) {
             if (time.nanos() - began > SILENCE_NANOS) {
-                String sentence =
-                        target.isEmpty() ? "No other member responds." : "The node does not respond to the leader.";
+                String sentence = target.isEmpty()
+                        ? "No other member is responding."
+                        : "The node is not responding to the leader.";
                 throw failure(sentence, " leader=" + log.address());
             }
             lookAfter(LOOK_MILLIS);

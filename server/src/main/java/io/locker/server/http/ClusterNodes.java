@@ -56,6 +56,6 @@ final class ClusterNodes {
         }
         return responding.contains(name)
                 ? new Node(name, "follows", null, null, null)
-                : new Node(name, "unreachable", false, null, "The node does not respond to the leader.");
+                : new Node(name, "unreachable", false, null, "The node is not responding to the leader.");
     }
 }

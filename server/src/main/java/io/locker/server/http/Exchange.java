@@ -146,7 +146,7 @@ final class Exchange {
             fail(Problem.of(
                     500,
                     "fault",
-                    "The server had an internal error. why=" + why.getClass().getSimpleName(),
+                    "An internal server error occurred. why=" + why.getClass().getSimpleName(),
                     false));
         }
     }
@@ -187,14 +187,15 @@ final class Exchange {
             fail(stoppedServing(moved));
         } else if (url.isPresent()) {
             Problem problem = Problem.of(
-                            307, "elsewhere", "Another node leads; send the request there. leader=" + url.get(), true)
+                            307, "elsewhere", "Another node is the leader; send the request there. leader="
+                                    + url.get(), true)
                     .with("leader", url.get());
             answer(problem.response().with("Location", url.get() + uri));
         } else if (mayHaveChanged) {
             fail(known(stoppedServing(moved)));
         } else {
             fail(Problem.unavailable(
-                    "This node knows of no node that serves clients. why=\"" + moved.getMessage() + "\""));
+                    "No leader is available to serve the request. why=\"" + moved.getMessage() + "\""));
         }
     }
 }

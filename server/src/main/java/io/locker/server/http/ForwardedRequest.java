@@ -104,7 +104,7 @@ final class ForwardedRequest implements LeaderLink.Listener {
                             .thenAcceptAsync(
                                     deposed -> {
                                         if (deposed) {
-                                            giveUp("Another node leads now.");
+                                            giveUp("The leader has changed.");
                                         }
                                     },
                                     loop);
@@ -215,7 +215,7 @@ final class ForwardedRequest implements LeaderLink.Listener {
 
     @Override
     public void lost() {
-        giveUp("The connection to the leader ended.");
+        giveUp("The connection to the leader was lost.");
     }
 
     private void giveUp(String why) {

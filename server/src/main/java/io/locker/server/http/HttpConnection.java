@@ -208,7 +208,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             return Problem.of(
                     431, "headers-too-large", "The headers are too large. limitBytes=" + sizes.headers(), false);
         }
-        return Problem.malformed("This is not HTTP.");
+        return Problem.malformed("The request is not valid HTTP.");
     }
 
     private static Arrived arrived(FullHttpRequest request, RequestTarget target, Caller caller) {
@@ -231,7 +231,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             throw Problem.of(
                             429,
                             "limit-reached",
-                            "There are too many streams of events. limit="
+                            "Too many event streams are open. limit="
                                     + limits.counts().streams(),
                             true)
                     .refused();

@@ -44,18 +44,18 @@ final class HttpMetrics {
                 "1 unless the node has stopped after a failure",
                 status.failure().isEmpty() ? 1 : 0);
         out.gauge("locker_serves", "1 if this node serves clients", status.serves() ? 1 : 0);
-        out.gauge("locker_raft_leader", "1 if this node leads", status.log().leads() ? 1 : 0);
+        out.gauge("locker_raft_leader", "1 if this node is the leader", status.log().leads() ? 1 : 0);
         out.gauge(
                 "locker_raft_term",
-                "the term, as far as the node knows",
+                "the latest Raft term that this node has seen",
                 status.log().term());
         out.gauge(
                 "locker_raft_applied_index",
                 "the index of the last applied entry",
                 status.log().applied());
-        out.gauge("locker_raft_members", "nodes", status.log().members().size());
+        out.gauge("locker_raft_members", "cluster members", status.log().members().size());
         out.gauge("locker_sessions", "open sessions", table.sessions());
-        out.gauge("locker_locks", "locks that are held, awaited or keep a value", table.locks());
+        out.gauge("locker_locks", "locks that have a holder, a waiter or a value", table.locks());
         out.gauge("locker_lines", "client connections to the engine", table.lines());
         out.counter("locker_grants_number", "the counter from which the latest token was derived", table.grants());
         out.gauge("locker_http_connections", "open HTTP connections", connections.get());

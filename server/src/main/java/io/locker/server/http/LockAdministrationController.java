@@ -84,7 +84,7 @@ final class LockAdministrationController {
         return Problem.of(
                         409,
                         "nothing-to-break",
-                        "The lock is not held, or not with the given token. name=\"" + name + "\"",
+                        "The lock is not held, or is held with a different token. name=\"" + name + "\"",
                         false)
                 .with("name", name.value());
     }

@@ -139,7 +139,7 @@ final class NodeController {
                 ? Response.text(200, "ok\n")
                 : Response.text(
                         503,
-                        "No node that serves is known here."
+                        "This node is not ready, because no leader is available."
                                 + status.log()
                                         .waitsFor()
                                         .map(why -> " why=\"" + why + '"')

@@ -296,7 +296,7 @@ final class PendingClaimRequest implements SessionListener {
     public void replaced() {
         stop();
         exchange.fail(Problem.of(
-                409, "repeated", "A repetition of this request arrived, and gets the response instead.", false));
+                409, "repeated", "This request was superseded by a retry, which receives the response.", false));
     }
 
     /** The client has gone before anything was told. */

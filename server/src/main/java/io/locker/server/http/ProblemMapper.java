@@ -73,7 +73,7 @@ final class ProblemMapper {
             return Problem.of(
                     409,
                     "deadlock",
-                    "The claim would wait for itself. steps=" + deadlock.cycle().size(),
+                    "Waiting for the lock would cause a deadlock. steps=" + deadlock.cycle().size(),
                     false);
         }
         return notHeld();

@@ -42,7 +42,7 @@ final class SessionController {
     }
 
     private static Problem ended(HttpSessionId session) {
-        return Problem.of(410, "session-ended", "There is no such session (any more). session=" + session, false)
+        return Problem.of(410, "session-ended", "The session does not exist or has ended. session=" + session, false)
                 .with("session", session.id());
     }
 

@@ -110,7 +110,8 @@ final class UiController implements AutoCloseable {
                             if (status.serves() || status.leader().isEmpty()) {
                                 answerOnWorker(exchange, () -> api.answer(request, viewer));
                             } else {
-                                exchange.fail(new EngineUnavailableException("Another node leads.", status.leader()));
+                                exchange.fail(new EngineUnavailableException(
+                                        "Another node is the leader.", status.leader()));
                             }
                         }),
                         exchange.loop());
@@ -123,7 +124,7 @@ final class UiController implements AutoCloseable {
                     .whenCompleteAsync(exchange.then(exchange::answer), exchange.loop());
         } catch (RejectedExecutionException e) {
             exchange.answer(response(UiResponse.error(
-                    503, "unavailable", "Too many requests of the page are waiting. limit=" + MAX_WAITING)));
+                    503, "unavailable", "Too many requests from the web page are pending. limit=" + MAX_WAITING)));
         }
     }
 

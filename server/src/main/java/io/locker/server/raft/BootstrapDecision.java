@@ -55,7 +55,7 @@ final class BootstrapDecision {
         waitsFor = nodes.equals(List.of(self.node()))
                 ? "The data directory is empty, so the node first waits to see whether a cluster contacts it as"
                         + " a member."
-                : "The other nodes have not been asked yet.";
+                : "The other nodes have not been queried yet.";
     }
 
     /** Returns who has to be asked. */
@@ -92,8 +92,8 @@ final class BootstrapDecision {
     Optional<Role> evaluateCaller(String caller, Map<String, Optional<PeerDiscoveryResponse>> round) {
         waitsFor = round.containsValue(Optional.<PeerDiscoveryResponse>empty())
                 ? "Nodes of an earlier version must be upgraded first. nodes=" + caller
-                : "The data directory is empty, and a cluster contacts this node as a member: a majority"
-                        + " without this node must elect a leader. caller=" + caller;
+                : "The data directory is empty, and an existing cluster lists this node as a member; a majority must"
+                        + " elect a leader without this node. caller=" + caller;
         return leader(round.values().stream().flatMap(Optional::stream).toList())
                 .map(leader -> new Role(self.newcomer(), leader.group()));
     }
@@ -115,7 +115,9 @@ final class BootstrapDecision {
         if (!seen.isEmpty() && seen.equals(before)) {
             return Optional.of(new Role(self.founder(seen), ""));
         }
-        waitsFor = seen.isEmpty() ? reason(round, present) : "All nodes are empty; asking them again to confirm.";
+        waitsFor = seen.isEmpty()
+                ? reason(round, present)
+                : "No node has data yet; querying the nodes again to confirm.";
         return Optional.empty();
     }
 
@@ -139,13 +141,13 @@ final class BootstrapDecision {
 
     private String reason(Map<String, Optional<PeerDiscoveryResponse>> round, List<PeerDiscoveryResponse> present) {
         if (!present.isEmpty()) {
-            return "The data directory is empty, and other nodes have data: a majority without this node must elect"
-                    + " a leader.";
+            return "The data directory is empty, but other nodes have data; a majority must elect a leader without"
+                    + " this node.";
         }
         String missing =
                 others().stream().filter(node -> !round.containsKey(node)).collect(Collectors.joining(","));
         if (!missing.isEmpty()) {
-            return "The data directory is empty, and other nodes, which may have data, do not respond. missing="
+            return "The data directory is empty, and other nodes that may have data are not responding. missing="
                     + missing;
         }
         String earlier = round.entrySet().stream()
@@ -173,7 +175,7 @@ final class BootstrapDecision {
                     .orElse("");
             return Optional.of(new Role(self.newcomer(), group));
         }
-        waitsFor = "No node of the cluster to join has responded.";
+        waitsFor = "This node cannot join yet, because no node of the cluster has responded.";
         return Optional.empty();
     }
 }

@@ -122,8 +122,8 @@ final class ClusterJoin implements AutoCloseable {
                 if (latest != null) {
                     LOG.log(
                             System.Logger.Level.INFO,
-                            "A cluster contacts this node as a member, so the node joins it instead of founding one."
-                                    + " caller=" + latest);
+                            "An existing cluster lists this node as a member, so the node is joining it instead of"
+                                    + " creating a new cluster. caller=" + latest);
                 }
                 inside.begin(decided.get());
                 return;
@@ -151,7 +151,8 @@ final class ClusterJoin implements AutoCloseable {
         times = waitsFor.equals(reason) ? times + 1 : 1;
         waitsFor = reason;
         if (times == enough) {
-            LOG.log(System.Logger.Level.WARNING, "This node waits; it neither votes nor serves. why=\"" + reason + '"');
+            LOG.log(System.Logger.Level.WARNING, "This node is waiting to join the cluster, and neither votes nor"
+                    + " serves clients. why=\"" + reason + '"');
         }
     }
 

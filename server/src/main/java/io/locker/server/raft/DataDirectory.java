@@ -90,7 +90,7 @@ final class DataDirectory implements AutoCloseable {
             FilePermissions.createDirectories(root);
             channel = FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (!isLocked(channel)) {
-                throw new LogException("Another server uses the data directory. directory=" + root, null);
+                throw new LogException("The data directory is in use by another server. directory=" + root, null);
             }
             DataDirectory directory = new DataDirectory(root, channel);
             check.of(directory, settings);
@@ -137,7 +137,7 @@ final class DataDirectory implements AutoCloseable {
         if (!settings.group().name().isEmpty() && settings.group().founds()) {
             // A majority of such nodes would begin anew what others of that name know.
             throw new LogException(
-                    "A named cluster must begin with a restore, and its other nodes must use --join. cluster="
+                    "A named cluster must be created by a restore, and its other nodes must use --join. cluster="
                             + settings.group().name() + " directory=" + root,
                     null);
         }
@@ -152,15 +152,15 @@ final class DataDirectory implements AutoCloseable {
     private void checkWhole(RaftFilesCheck promises, boolean known) throws IOException {
         if (known && file.isCopy()) {
             throw new LogException(
-                    "The data directory is a copy, and may lack this node's later votes and entries. Empty it, and"
-                            + " the node fetches the data from the others; if there are none, restore from it (locker"
-                            + " server restore DIRECTORY). directory=" + root,
+                    "The data directory is a copy, and may lack this node's later votes and entries. Empty it so that"
+                            + " the node fetches the data from the other nodes; if there are none, restore from the"
+                            + " copy (locker server restore DIRECTORY). directory=" + root,
                     null);
         }
         if (!promises.isComplete(known)) {
             throw new LogException(
-                    "A part of the data directory is missing. Empty it, and the node fetches the data from the"
-                            + " others. directory=" + root,
+                    "The data directory is incomplete. Empty it so that the node fetches the data from the other"
+                            + " nodes. directory=" + root,
                     null);
         }
     }

@@ -60,7 +60,7 @@ final class MembershipChanges {
             } else if (attempts > 1) {
                 aside(PAUSE_MILLIS).execute(() -> find(address, attempts - 1, done));
             } else {
-                done.run(new Status(RaftError.ECATCHUP, "Peer %s does not wait to join.", address));
+                done.run(new Status(RaftError.ECATCHUP, "Peer %s is not waiting to join.", address));
             }
             return null;
         });

@@ -63,7 +63,7 @@ final class PeerStatusClient implements AutoCloseable {
                     answer.complete(Optional.empty());
                 } else {
                     answer.completeExceptionally(
-                            new LogException("The node does not respond. node=" + node + " why=" + status, null));
+                            new LogException("The node did not respond. node=" + node + " why=" + status, null));
                 }
             }
         };

@@ -103,13 +103,13 @@ final class RaftStateMachine extends StateMachineAdapter {
     public void onLeaderStart(long newTerm) {
         term.set(newTerm);
         tell(() -> machine.becameLeader(newTerm));
-        LOG.log(Level.INFO, "This node leads. term=" + newTerm);
+        LOG.log(Level.INFO, "This node is now the leader. term=" + newTerm);
     }
 
     @Override
     public void onLeaderStop(Status status) {
         tell(machine::lostLeadership);
-        LOG.log(Level.INFO, "This node no longer leads. why=\"" + status.getErrorMsg() + '"');
+        LOG.log(Level.INFO, "This node is no longer the leader. why=\"" + status.getErrorMsg() + '"');
     }
 
     @Override
@@ -119,7 +119,8 @@ final class RaftStateMachine extends StateMachineAdapter {
                 Optional.of(context.getLeaderId().getEndpoint().toString())));
         LOG.log(
                 Level.INFO,
-                "Another node leads. leader=" + context.getLeaderId().getEndpoint() + " term=" + context.getTerm());
+                "Another node is the leader. leader=" + context.getLeaderId().getEndpoint() + " term="
+                        + context.getTerm());
     }
 
     @Override
@@ -127,7 +128,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         tell(() -> machine.leaderChanged(Optional.empty()));
         LOG.log(
                 Level.INFO,
-                "This node no longer follows. leader=" + context.getLeaderId().getEndpoint());
+                "This node has stopped following the leader. leader=" + context.getLeaderId().getEndpoint());
     }
 
     private void tell(Runnable what) {

@@ -97,7 +97,7 @@ final class SecondClusterGuard {
         if (warned.compareAndSet(false, true)) {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "A node of another cluster contacts this one as a member, and is refused. Make sure that no"
+                    "Refused a request from another cluster that treats this node as a member. Make sure that no"
                             + " client uses both clusters. caller=" + caller);
         }
         if (asking.compareAndSet(false, true)) {
@@ -141,9 +141,10 @@ final class SecondClusterGuard {
 
     private LogException secondCluster(String fields) {
         return new LogException(
-                "This node founded a second cluster, although another one counts it as a member. To rejoin that one,"
-                        + " put all nodes in --nodes, wait for the longest lease, and empty the data directory. If"
-                        + " that one is obsolete, stop its nodes permanently, and delete the file. file="
+                "This node created a second cluster, although an earlier cluster lists it as a member. To rejoin the"
+                        + " earlier cluster, list all nodes in --nodes, wait for the longest lease to expire, and"
+                        + " empty the data directory. If the earlier cluster is obsolete, stop its nodes permanently"
+                        + " and delete the marker file. file="
                         + root.resolve(SECOND_CLUSTER) + fields,
                 null);
     }

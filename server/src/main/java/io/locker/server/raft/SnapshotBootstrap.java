@@ -49,7 +49,7 @@ final class SnapshotBootstrap {
             }
         } catch (IOException e) {
             throw new LogException(
-                    "The data of the node cannot be written. directory=" + settings.directory() + " why=\"" + e + "\"",
+                    "The node's data cannot be written. directory=" + settings.directory() + " why=\"" + e + "\"",
                     e);
         } finally {
             directory.close();

@@ -85,7 +85,7 @@ final class TornRecordRepair {
     private static void cut(Path file, RocksWalReader read) throws IOException {
         LOG.log(
                 Level.WARNING,
-                "The last record of the log is incomplete, so it was never confirmed, and is discarded. file=" + file
+                "Discarding the last record of the log, which is incomplete and was never confirmed. file=" + file
                         + " position=" + read.sound() + " bytes=" + read.torn());
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.truncate(read.sound());

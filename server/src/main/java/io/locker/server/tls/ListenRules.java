@@ -45,8 +45,9 @@ public final class ListenRules {
             Optional<String> missing = missing(listener, accessControl);
             if (missing.isPresent() && !insecure && !isLoopback(listener.host())) {
                 throw new IllegalArgumentException(
-                        "The server refuses to accept remote connections without protection; configure it, or use"
-                                + " --insecure. option=" + listener.option() + " address=\"" + listener.host()
+                        "The server refuses to accept remote connections without protection; configure the missing"
+                                + " protection, or use --insecure. option=" + listener.option() + " address=\""
+                                + listener.host()
                                 + "\" missing=\"" + missing.get() + "\"");
             }
         }

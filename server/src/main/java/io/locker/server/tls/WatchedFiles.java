@@ -153,7 +153,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
             try (InputStream in = Files.newInputStream(file)) {
                 byte[] bytes = in.readNBytes(LONGEST + 1);
                 if (bytes.length > LONGEST) {
-                    throw new IOException("The file is too long. file=" + file + " limit=" + LONGEST);
+                    throw new IOException("The file is too large. file=" + file + " limit=" + LONGEST);
                 }
                 contents.add(bytes);
             }

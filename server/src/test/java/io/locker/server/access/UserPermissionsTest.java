@@ -134,7 +134,8 @@ class UserPermissionsTest {
         @Test
         void whatIsNotAllowedIsNotDone() {
             assertThat(bob.denied(bob.acquire("s", 1, "orders/1")))
-                    .isEqualTo("The user may not do this. user=bob verb=acquire lock=\"orders/1\"");
+                    .isEqualTo(
+                            "The user does not have the required permission. user=bob verb=acquire lock=\"orders/1\"");
             assertThat(ann.document("orders/1")).isEmpty();
             server.audited("\"event\":\"denied\",\"user\":\"bob\",\"what\":\"acquire\",\"lock\":\"orders/1\"");
         }

@@ -83,20 +83,21 @@ final class SettingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "data|A setting begins with two dashes. word=data",
+                "data|Unexpected argument; a setting must begin with two dashes. word=data",
                 "--grpc-prot 1|There is no such setting. setting=grpc-prot where=\"the command line\"",
-                "--data|The setting has no value. setting=--data",
-                "--host a --host b|The setting stands twice on the command line. setting=--host",
-                "--grpc-port x|setting=grpc-port value=x where=\"--grpc-port\" detail=It is a number from 1 to 65535.",
-                "--peer-port 65536|It is a number from 1 to 65535.",
-                "--join=maybe|It is true or false.",
+                "--data|The setting requires a value. setting=--data",
+                "--host a --host b|A setting must not be repeated on the command line. setting=--host",
+                "--grpc-port x|setting=grpc-port value=x where=\"--grpc-port\" "
+                        + "detail=The value must be a number from 1 to 65535.",
+                "--peer-port 65536|The value must be a number from 1 to 65535.",
+                "--join=maybe|The value must be true or false.",
                 "--nodes a,b|The list must include this node. node=127.0.0.1:7422/7420/7421",
                 "--host a --nodes a,a|The list must not name a node twice.",
                 "--host a --nodes a,b:x|The address of a node must have the form host:peer/grpc/http."
                         + " address=b:x port=x",
                 "--host a --nodes a,b,c,d,e,f,g,h|A cluster must have at most 7 nodes.",
-                "--config /nowhere/x|The file of settings cannot be read. file=/nowhere/x",
-                "--election-timeout-ms 1|It is a duration from 100 ms to 1 min.",
+                "--config /nowhere/x|The configuration file cannot be read. file=/nowhere/x",
+                "--election-timeout-ms 1|The value must be a duration from 100 ms to 1 min.",
             })
     void whatMakesNoSenseIsToldInOneSentence(String words, String told) {
         assertThatThrownBy(() -> config(HOME, words.split(" ")))

@@ -87,13 +87,13 @@ final class ShellValueParserTest {
                 "$(pwd)/locks|Command substitution is not supported. index=0",
                 "`pwd`/locks|Command substitution is not supported. index=0",
                 "file:/srv/locks|The value must be a path, not an address.",
-                "\"\"|The value is empty; give a value or omit the setting.",
-                "# /srv/locks|The value is empty; give a value or omit the setting.",
+                "\"\"|The value is empty; specify a value or omit the setting.",
+                "# /srv/locks|The value is empty; specify a value or omit the setting.",
             })
     void whatCannotBeMeantIsRefusedWithItsLineAndTheCause(String written, String why) {
         assertThatThrownBy(() -> inFile("# where it is\n\ndata = " + written + "\n"))
                 .isInstanceOf(SettingException.class)
-                .hasMessageStartingWith("The setting has no such value. setting=data value=" + written)
+                .hasMessageStartingWith("The setting is invalid. setting=data value=" + written)
                 .hasMessageEndingWith("where=\"" + root.resolve("conf") + " line 3\" detail=" + why);
         assertThatThrownBy(() -> data(Map.of("HOME", "/home/me", "LOCKER_SERVER_DATA", written)))
                 .hasMessageEndingWith("where=\"LOCKER_SERVER_DATA\" detail=" + why);
@@ -110,7 +110,7 @@ final class ShellValueParserTest {
                 })
                 .isInstanceOf(SettingException.class)
                 .hasMessageContaining("setting=" + key)
-                .hasMessageEndingWith("The value is empty; give a value or omit the setting.");
+                .hasMessageEndingWith("The value is empty; specify a value or omit the setting.");
     }
 
     @Test
@@ -176,7 +176,7 @@ final class ShellValueParserTest {
         assertThatThrownBy(() -> inFile(written))
                 .isInstanceOf(SettingException.class)
                 .hasMessageEndingWith("An earlier version kept the log in a directory named after the unparsed value;"
-                        + " move it to the intended directory, or delete it. found=\"" + literal
+                        + " move the log to the intended directory, or delete it. found=\"" + literal
                         + "\" meant=\""
                         + meant + '"');
         assertThat(inFile("data = '" + literal + "'")).isEqualTo(literal);

@@ -122,7 +122,7 @@ final class BackupTest {
     void noClusterWithANameBeginsWithNothing() {
         assertThatThrownBy(() -> start(settings("next", List.of("self")), 0))
                 .isInstanceOf(LogException.class)
-                .hasMessageStartingWith("A named cluster must begin with a restore");
+                .hasMessageStartingWith("A named cluster must be created by a restore");
     }
 
     @Test
@@ -138,7 +138,7 @@ final class BackupTest {
                         1,
                         Backup.read(file).image()))
                 .isInstanceOf(LogException.class)
-                .hasMessageStartingWith("Another server uses the data directory.");
+                .hasMessageStartingWith("The data directory is in use by another server.");
     }
 
     private void refused(String changed, boolean sealed, String sentence) throws IOException {

@@ -100,12 +100,12 @@ final class LoneFounderTest {
             nodes.start(2);
 
             Await.until("the founder stops", () -> second.failure().isDone());
-            assertThat(second.failure().join()).hasMessageStartingWith("This node founded a second cluster");
+            assertThat(second.failure().join()).hasMessageStartingWith("This node created a second cluster");
             assertThat(second.status().serves()).isFalse();
             nodes.kill(FOUNDER);
             assertThatThrownBy(() -> nodes.start(FOUNDER))
                     .isInstanceOf(LogException.class)
-                    .hasMessageStartingWith("This node founded a second cluster");
+                    .hasMessageStartingWith("This node created a second cluster");
             assertThat(knowsTheHold(nodes.get(nodes.leader()))).isTrue();
         }
     }

@@ -138,7 +138,7 @@ final class LostDiskTest {
                 "the empty node says for what it waits",
                 () -> log(LOST)
                         .waitsFor()
-                        .filter(reason -> reason.startsWith("The data directory is empty, and other nodes have data"))
+                        .filter(reason -> reason.startsWith("The data directory is empty, but other nodes have data"))
                         .isPresent());
         Await.always(
                 Duration.ofSeconds(6), "nobody serves", () -> nodes.serving().isEmpty());
@@ -188,8 +188,8 @@ final class LostDiskTest {
         Await.until(
                 "what is missing is said",
                 () -> log(0).waitsFor()
-                        .filter(reason -> reason.equals("The data directory is empty, and other nodes, which may have"
-                                + " data, do not respond. missing=" + nodes.address(2)))
+                        .filter(reason -> reason.equals("The data directory is empty, and other nodes that may have"
+                                + " data are not responding. missing=" + nodes.address(2)))
                         .isPresent());
         nodes.kill(1);
         start(1, 2);
@@ -224,7 +224,7 @@ final class LostDiskTest {
             Files.move(nodes.directory(LOST).resolve(part), aside);
             assertThatThrownBy(() -> nodes.start(LOST))
                     .isInstanceOf(LogException.class)
-                    .hasMessageStartingWith("A part of the data directory is missing.");
+                    .hasMessageStartingWith("The data directory is incomplete.");
             Files.move(aside, nodes.directory(LOST).resolve(part));
             start(LOST);
         }

@@ -299,7 +299,7 @@ class OneNodeTest {
         void isNotSharedByTwoServers() {
             assertThatThrownBy(() -> nodes.start(0))
                     .isInstanceOf(LogException.class)
-                    .hasMessageStartingWith("Another server uses the data directory.");
+                    .hasMessageStartingWith("The data directory is in use by another server.");
         }
 
         @Test

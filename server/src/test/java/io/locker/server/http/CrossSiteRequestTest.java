@@ -105,7 +105,7 @@ final class CrossSiteRequestTest {
                     .as(request)
                     .startsWith("HTTP/1.1 403 ")
                     .contains("\"type\":\"urn:locker:problem:other-host\"")
-                    .contains("add this name to its setting http-hosts. host=evil.example");
+                    .contains("add this name to the http-hosts setting. host=evil.example");
         }
         assertThat(send(SHOW, OWN, evil)).startsWith("HTTP/1.1 400 ");
         assertThat(send("GET /healthz", evil)).startsWith("HTTP/1.1 200 ");

@@ -35,7 +35,7 @@ class MalformedTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            POST|acquire|{|The body is not JSON.
+            POST|acquire|{|The body is not valid JSON.
             POST|acquire|[]|The body is not a JSON object.
             POST|acquire|{} {}|The body has data after the JSON object.
             POST|acquire|{"wait":{}}|A field must be a string, a 32-bit integer or a boolean.
@@ -43,18 +43,18 @@ class MalformedTest {
             POST|acquire|{"permits":1.5,"limit":2}|A field must be a string, a 32-bit integer or a boolean.
             POST|acquire|{"permits":3000000000,"limit":2}|A field must be a string, a 32-bit integer or a boolean.
             POST|acquire|{"permits":1e400,"limit":2}|A field must be a string, a 32-bit integer or a boolean.
-            POST|acquire|{"wait":"1s","wait":"2s"}|The body is not JSON.
+            POST|acquire|{"wait":"1s","wait":"2s"}|The body is not valid JSON.
             POST|acquire|{"timeout":"1s"}|The field is unknown.
             POST|acquire|{"wait":true}|This field must be a string.
-            POST|acquire|{"wait":"soon"}|A duration must be written like 500ms, 90s, 1m30s, 1.5h or PT10S.
-            POST|acquire|{"wait":"-5s"}|A duration must be written like 500ms, 90s, 1m30s, 1.5h or PT10S.
+            POST|acquire|{"wait":"soon"}|The value must be a duration such as 500ms, 90s, 1m30s, 1.5h or PT10S.
+            POST|acquire|{"wait":"-5s"}|The value must be a duration such as 500ms, 90s, 1m30s, 1.5h or PT10S.
             POST|acquire|{"wait":"999999999999h"}|A duration is out of range.
             POST|acquire|{"ttl":"1ms"}|A duration is out of range.
             POST|acquire|{"mode":"write"}|The mode must be exclusive, shared or update.
-            POST|acquire|{"permits":1}|Permits require the limit of the semaphore, and must not have a mode.
+            POST|acquire|{"permits":1}|A request for permits must specify a limit and must not specify a mode.
             POST|acquire|{"permits":3,"limit":2}|Permits must be between 1 and the limit.
             POST|acquire|{"permits":0,"limit":2}|A number is out of range.
-            POST|acquire|{"requestId":"a b"}|The value must have 1 to 64 letters, digits or characters of ._~- only.
+            POST|acquire|{"requestId":"a b"}|The value must be 1 to 64 characters from the set [A-Za-z0-9._~-].
             POST|acquire|{"requestId":""}|This field is required.
             POST|acquire|{"purpose":"\\u0000"}|A string must not contain control characters or unpaired surrogates.
             POST|acquire|{"purpose":"\\ud800"}|A string must not contain control characters or unpaired surrogates.
@@ -64,7 +64,7 @@ class MalformedTest {
             POST|acquire|{"session":"client.1000.a","request":"0"}|A number is out of range.
             POST|acquire|{"session":"client.1000.a","request":"9999999999999999999"}|A number is out of range.
             POST|acquire|{"session":"client.1.a","request":"1x"}|A number must consist of 1 to 19 decimal digits.
-            POST|acquire|{"session":"hold.1000.a","request":"1"}|The session of a single hold cannot take another hold.
+            POST|acquire|{"session":"hold.1000.a","request":"1"}|A single-hold session cannot be used for another hold.
             POST|ticket|{"wait":"1s"}|A request for a ticket cannot wait; poll the ticket with GET.
             POST|renew|{}|This field is required.
             POST|break|{"reason":" "}|This field is required.
@@ -73,7 +73,7 @@ class MalformedTest {
             GET|/v1/locks/%FF||The text is not valid UTF-8.
             GET|/v1/locks?limit=0||A number is out of range.
             GET|/v1/locks?limit=x||A number must consist of 1 to 19 decimal digits.
-            GET|/v1/locks?limit=1&limit=2||A field is given twice.
+            GET|/v1/locks?limit=1&limit=2||A query parameter must not be repeated.
             GET|/v1/locks?page=1||The field is unknown.
             GET|/v1/locks?limit||A query must consist of key=value pairs, joined by &.
             GET|/v1/locks/a/ticket||This field is required.

@@ -107,7 +107,7 @@ class SessionEventStreamerTest {
     @Test
     void aStreamTooManyIsRefusedAndHeardNoMore() throws Exception {
         watch(() -> {
-            throw Problem.of(429, "limit-reached", "There are too many streams of events.", true)
+            throw Problem.of(429, "limit-reached", "Too many event streams are open.", true)
                     .refused();
         });
         assertThat(Await.get(answer).status()).isEqualTo(429);

@@ -34,15 +34,16 @@ final class NodeLogTest {
             TestServer leader = cluster.node(leads);
             TestServer follower = cluster.node(follows);
             String name = cluster.address(follows).peer();
-            String told = "Another node leads. leader=" + cluster.address(leads).peer();
+            String told = "Another node is the leader. leader="
+                    + cluster.address(leads).peer();
             Await.until("the follower names the leader", () -> log(follower).contains(told));
 
             follower.kill();
-            Await.until("it is missed", () -> log(leader).contains("A member does not respond. node=" + name));
+            Await.until("it is missed", () -> log(leader).contains("A member is not responding. node=" + name));
             follower.restart();
-            Await.until("it is back", () -> log(leader).contains("A member responds again. node=" + name));
+            Await.until("it is back", () -> log(leader).contains("A member is responding again. node=" + name));
 
-            assertThat(log(leader)).contains("This node leads. term=");
+            assertThat(log(leader)).contains("This node is now the leader. term=");
             for (int node = 0; node < 3; node++) {
                 assertThat(log(cluster.node(node))).doesNotContain("SEVERE", "\tat ", "Fail to");
             }

@@ -142,7 +142,7 @@ final class SmallHeapTest {
             Await.until("the node ends", () -> !server.isAlive());
             assertThat(server.directory().resolve("server.log"))
                     .content()
-                    .contains("locker server: The node is out of memory and exits");
+                    .contains("locker server: The node is out of memory and is exiting");
 
             node.heap = "96m";
             server.restart();

@@ -28,7 +28,7 @@ final class StartTest {
 
             assertThat(data.resolve("log")).isDirectory();
             assertThat(Files.readString(server.directory().resolve("server.log")))
-                    .contains("The node starts. node=" + self + " data=" + data + "\n");
+                    .contains("The node is starting. node=" + self + " data=" + data + "\n");
         }
     }
 }

@@ -30,7 +30,7 @@ final class WarmStartTest {
             Await.until("the warm-up ends", () -> read(output).contains("The warm-up "));
             Await.until("the node is ready", () -> read(output).contains("ready " + self));
 
-            assertThat(read(output)).containsPattern("The warm-up has ended. grants=[1-9]");
+            assertThat(read(output)).containsPattern("The warm-up has finished. grants=[1-9]");
             assertThat(read(URI.create("http://" + self.http() + "/metrics")))
                     .contains("\nlocker_sessions 0\n", "\nlocker_locks 0\n", "\nlocker_lines 0\n")
                     .as("only the entries with which a term begins")

@@ -46,7 +46,7 @@ final class BootstrapDecisionTest {
         assertThat(founding.evaluateRound(allEmpty(21))).isEmpty(); // it lost its directory in between
         assertThat(founding.evaluateRound(round(empty("a:1", 10, NODES)))).isEmpty();
         assertThat(founding.waitsFor())
-                .isEqualTo("The data directory is empty, and other nodes, which may have data, do not respond."
+                .isEqualTo("The data directory is empty, and other nodes that may have data are not responding."
                         + " missing=b:1");
         assertThat(founding.evaluateRound(allEmpty(21))).isEmpty();
 
@@ -70,7 +70,7 @@ final class BootstrapDecisionTest {
         Map<String, Integer> founders = Map.of("a:1", 10, "b:1", 20, SELF, 29);
         assertThat(founding.evaluateRound(round(member("a:1", Activity.FOLLOWS, founders), empty("b:1", 21, NODES))))
                 .isEmpty();
-        assertThat(founding.waitsFor()).startsWith("The data directory is empty, and other nodes have data");
+        assertThat(founding.waitsFor()).startsWith("The data directory is empty, but other nodes have data");
 
         Role role = founding.evaluateRound(round(member("a:1", Activity.LEADS, founders)))
                 .orElseThrow();

@@ -74,7 +74,7 @@ final class SecondClusterGuardTest {
         assertThat(start().admits(CALLER)).isFalse();
 
         assertThat(failures).hasSize(1);
-        assertThatThrownBy(this::start).hasMessageStartingWith("This node founded a second cluster");
+        assertThatThrownBy(this::start).hasMessageStartingWith("This node created a second cluster");
         Files.delete(root.resolve("second-cluster"));
         callerSays(Activity.FOLLOWS, "locker", 20, SELF, "b:1:20", "c:1:30");
         assertThat(start().admits(CALLER)).isFalse();

@@ -123,7 +123,7 @@ public final class Monitor implements AutoCloseable {
             return Optional.ofNullable(failure.getMessage()).orElseGet(failure::toString);
         }
         return snapshot.readAt().isPresent() && busy.compareTo(STALLED) > 0
-                ? "The backend has not answered the current read. seconds=" + busy.toSeconds()
+                ? "The backend has not responded to the current read request. seconds=" + busy.toSeconds()
                 : null;
     }
 

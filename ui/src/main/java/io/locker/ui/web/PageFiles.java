@@ -22,7 +22,7 @@ public final class PageFiles {
      */
     public static UiResponse answer(UiRequest request) {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
-            return UiResponse.error(405, "bad-method", "This path requires another method. method=GET");
+            return UiResponse.error(405, "bad-method", "This path requires a different HTTP method. method=GET");
         }
         Matcher name = NAME.matcher(request.path().isEmpty() ? "index.html" : request.path());
         try (InputStream in =

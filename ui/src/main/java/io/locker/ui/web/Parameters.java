@@ -46,7 +46,8 @@ final class Parameters {
         }
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < min || Integer.parseInt(text) > max) {
             throw RefusedException.badRequest(
-                    "A field must be a number within its range. field=" + name + " min=" + min + " max=" + max);
+                    "The value must be a number within the allowed range. field=" + name + " min=" + min + " max="
+                            + max);
         }
         return Integer.parseInt(text);
     }

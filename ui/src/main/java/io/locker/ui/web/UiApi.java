@@ -58,7 +58,8 @@ public final class UiApi {
 
     private static void requireMethod(UiRequest request, String method) {
         if (!request.method().equals(method)) {
-            throw new RefusedException(405, "bad-method", "This path requires another method. method=" + method);
+            throw new RefusedException(405, "bad-method", "This path requires a different HTTP method. method="
+                    + method);
         }
     }
 
@@ -175,11 +176,11 @@ public final class UiApi {
     private UiResponse breakHolds(UiRequest request, Viewer viewer) {
         if (viewer.breaking() != Viewer.Breaking.ON) {
             return viewer.breaking() == Viewer.Breaking.OFF
-                    ? UiResponse.error(403, "read-only", "This page is read-only; breaking locks is not switched on.")
+                    ? UiResponse.error(403, "read-only", "This page is read-only; breaking locks is not enabled.")
                     : UiResponse.error(401, "login-required", "Breaking a lock requires a login.");
         }
         if (!request.contentType().toLowerCase(Locale.ROOT).startsWith("application/x-www-form-urlencoded")) {
-            throw RefusedException.badRequest("The body must be a form. type=" + request.contentType());
+            throw RefusedException.badRequest("The body must be a URL-encoded form. type=" + request.contentType());
         }
         Parameters form = new Parameters(request.body());
         LockName name = form.lockName();

@@ -103,7 +103,7 @@ public final class UiServer implements AutoCloseable {
             try {
                 response = answer(exchange);
             } catch (RuntimeException e) {
-                LOG.log(System.Logger.Level.WARNING, "A request of the page failed.", e);
+                LOG.log(System.Logger.Level.WARNING, "A request from the web page failed.", e);
                 response = UiResponse.error(
                         500,
                         "fault",
@@ -143,7 +143,7 @@ public final class UiServer implements AutoCloseable {
             return PageFiles.answer(request);
         }
         if (!OriginCheck.isOwnOrigin(hosts.get(0), headers.getFirst("Origin"), headers.getFirst("Sec-Fetch-Site"))) {
-            return UiResponse.error(403, "forbidden", "A page of another site may not use this one.");
+            return UiResponse.error(403, "forbidden", "Cross-site requests are not allowed.");
         }
         String authorization = headers.getFirst("Authorization");
         if (authorization == null ? access.readsNeedToken() : !isToken(authorization)) {

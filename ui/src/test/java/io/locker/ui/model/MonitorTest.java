@@ -127,7 +127,8 @@ final class MonitorTest {
             Await.until("the reader is in the backend", entered::isDone);
             time.advance(Duration.ofSeconds(4));
 
-            assertThat(monitor.look(null).error()).hasValue("The backend has not answered the current read. seconds=4");
+            assertThat(monitor.look(null).error())
+                    .hasValue("The backend has not responded to the current read request. seconds=4");
         } finally {
             answer.complete(null);
         }

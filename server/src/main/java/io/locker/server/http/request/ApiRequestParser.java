@@ -109,7 +109,7 @@ public final class ApiRequestParser {
             throw Problem.of(
                             415,
                             "not-json",
-                            "A body must be JSON, with Content-Type: application/json. With curl: --json",
+                            "The body must be JSON, sent with Content-Type: application/json. With curl, use --json.",
                             false)
                     .refused();
         }
@@ -155,7 +155,8 @@ public final class ApiRequestParser {
     private static RequestNumber numbered(RequestFields body) {
         HttpSessionId session = HttpSessionId.parse(body.requiredText("session"));
         if (session.ofOneHold()) {
-            throw Problem.malformed("The session of a single hold cannot take another hold. field=session")
+            throw Problem.malformed(
+                    "A single-hold session cannot be used for another hold. field=session")
                     .refused();
         }
         if (body.has("ttl") || body.has("requestId")) {
@@ -177,7 +178,8 @@ public final class ApiRequestParser {
         String word = given.requiredText(key);
         if (!HttpSessionId.isWord(word)) {
             throw Problem.malformed(
-                            "The value must have 1 to 64 letters, digits or characters of ._~- only. field=" + key)
+                            "The value must be 1 to 64 characters from the set [A-Za-z0-9._~-]. field="
+                                    + key)
                     .refused();
         }
         return word;
@@ -189,7 +191,7 @@ public final class ApiRequestParser {
 
     private static String cut(String key, String text) {
         if (text.length() > LONGEST_TEXT) {
-            throw Problem.malformed("A text is too long. field=" + key + " limit=" + LONGEST_TEXT)
+            throw Problem.malformed("The value is too long. field=" + key + " limit=" + LONGEST_TEXT)
                     .refused();
         }
         return text;
@@ -210,7 +212,8 @@ public final class ApiRequestParser {
             };
         }
         if (limit == 0 || !mode.isEmpty()) {
-            throw Problem.malformed("Permits require the limit of the semaphore, and must not have a mode.")
+            throw Problem.malformed(
+                    "A request for permits must specify a limit and must not specify a mode.")
                     .refused();
         }
         if (permits > limit) {

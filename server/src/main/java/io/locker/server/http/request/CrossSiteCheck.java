@@ -41,7 +41,7 @@ public final class CrossSiteCheck {
             throw Problem.of(
                             403,
                             "other-site",
-                            "A page of another site may not send this request; use a program, such as curl, or type"
+                            "Cross-site requests are not allowed; use a program, such as curl, or type"
                                     + " the address into the browser. site=" + from.site() + " origin=" + from.origin(),
                             false)
                     .refused();
@@ -52,7 +52,7 @@ public final class CrossSiteCheck {
                                 403,
                                 "other-host",
                                 "The Host header is not a name of this node; use the node's own name or IP address,"
-                                        + " or add this name to its setting http-hosts. host=" + host,
+                                        + " or add this name to the http-hosts setting. host=" + host,
                                 false)
                         .with("host", host)
                         .refused();

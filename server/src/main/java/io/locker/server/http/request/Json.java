@@ -115,7 +115,7 @@ public final class Json {
                     ? ""
                     : " line=" + e.getLocation().getLineNr() + " column="
                             + e.getLocation().getColumnNr();
-            throw Problem.malformed("The body is not JSON." + where + " why=\"" + firstLine(e) + "\"")
+            throw Problem.malformed("The body is not valid JSON." + where + " why=\"" + firstLine(e) + "\"")
                     .refused();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -120,7 +120,7 @@ final class RequestFields {
         String text = fields.get(key) instanceof Integer seconds ? seconds.toString() : text(key, "");
         Duration span = DurationParser.parse(text, TimeUnit.SECONDS)
                 .orElseThrow(() -> Problem.malformed(
-                                "A duration must be written like " + DurationParser.EXAMPLES + ". field=" + key)
+                                "The value must be a duration such as " + DurationParser.EXAMPLES + ". field=" + key)
                         .refused())
                 .truncatedTo(ChronoUnit.MILLIS);
         if (span.compareTo(least) < 0 || span.compareTo(most) > 0) {

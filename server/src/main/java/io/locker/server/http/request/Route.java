@@ -112,7 +112,7 @@ public enum Route {
 
     private static Route choose(String method, List<Route> here) {
         if (here.isEmpty()) {
-            throw Problem.of(404, "no-such-path", "There is nothing at this path. see=/openapi.json", false)
+            throw Problem.of(404, "no-such-path", "No resource exists at this path. see=/openapi.json", false)
                     .refused();
         }
         boolean head = method.equals("HEAD");
@@ -124,7 +124,8 @@ public enum Route {
         String allowed = here.stream()
                 .map(route -> route.method.equals("GET") ? "GET, HEAD" : route.method)
                 .collect(Collectors.joining(", "));
-        throw Problem.of(405, "wrong-method", "This path has no such method. allowed=\"" + allowed + "\"", false)
+        throw Problem.of(405, "wrong-method", "The method is not allowed for this path. allowed=\"" + allowed + "\"",
+                false)
                 .with("allowed", allowed)
                 .refused();
     }
