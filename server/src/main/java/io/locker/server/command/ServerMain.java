@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The program {@code locker server}: one node, until it is told to stop or fails.
+ * The entry point of {@code locker server}, which runs one node until the node is stopped or fails.
  *
  * <p>Ends with 78 when a setting makes no sense, 69 when a port or the data cannot be used, and 70 when the node
  * failed. Told to end by a signal, it lets another node lead before. Ends with 3 at once when its memory is used up.
@@ -82,7 +82,7 @@ public final class ServerMain {
         if (checksOnly) {
             return check(config, security, out);
         }
-        LOG.log(System.Logger.Level.INFO, "The node starts. node=" + config.self() + " data=" + config.data());
+        LOG.log(System.Logger.Level.INFO, "The node is starting. node=" + config.self() + " data=" + config.data());
         try (LockerServer server = LockerServer.start(config, security, httpLimits)) {
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server::close, STOPS_WITHIN), "locker-stop"));
             if (logHolds) {
@@ -140,7 +140,7 @@ public final class ServerMain {
 
     static int end(int code, Exception why) {
         System.err.println("locker server: " + why.getMessage());
-        LOG.log(System.Logger.Level.DEBUG, "The node has ended.", why);
+        LOG.log(System.Logger.Level.DEBUG, "The node has stopped.", why);
         return code;
     }
 }

@@ -24,8 +24,8 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the page over plain HTTP. A random token, made at start-up, is the only login. It is required to break a lock,
- * and also to read unless the server listens on a loopback address.
+ * A server that serves the web page over plain HTTP. A random token, made at start-up, is the only login. It is
+ * required to break a lock, and also to read unless the server listens on a loopback address.
  */
 public final class UiServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(UiServer.class.getName());
@@ -87,12 +87,12 @@ public final class UiServer implements AutoCloseable {
                 + server.getAddress().getPort() + "/");
     }
 
-    /** Returns the address of the page, with the token in its fragment if the token is of use. */
+    /** Returns the address of the page, with the token in its fragment if reading or breaking locks requires it. */
     public URI loginUrl() {
         return access.allowBreak() || access.readsNeedToken() ? URI.create(url() + "#token=" + token) : url();
     }
 
-    /** Returns the token. */
+    /** Returns the login token. */
     public String token() {
         return token;
     }
@@ -103,7 +103,7 @@ public final class UiServer implements AutoCloseable {
             try {
                 response = answer(exchange);
             } catch (RuntimeException e) {
-                LOG.log(System.Logger.Level.WARNING, "A request of the page failed.", e);
+                LOG.log(System.Logger.Level.WARNING, "A request from the web page failed.", e);
                 response = UiResponse.error(
                         500,
                         "fault",
@@ -143,7 +143,7 @@ public final class UiServer implements AutoCloseable {
             return PageFiles.answer(request);
         }
         if (!OriginCheck.isOwnOrigin(hosts.get(0), headers.getFirst("Origin"), headers.getFirst("Sec-Fetch-Site"))) {
-            return UiResponse.error(403, "forbidden", "A page of another site may not use this one.");
+            return UiResponse.error(403, "forbidden", "Cross-site requests are not allowed.");
         }
         String authorization = headers.getFirst("Authorization");
         if (authorization == null ? access.readsNeedToken() : !isToken(authorization)) {
@@ -166,7 +166,7 @@ public final class UiServer implements AutoCloseable {
         }
     }
 
-    /** Stops listening, and ends all connections. */
+    /** Stops listening and closes all connections. */
     @Override
     public void close() {
         server.stop(0);

@@ -5,7 +5,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses requests from pages of other sites. A browser sends a page's requests to anything that it can reach,
+ * A check that refuses cross-site requests. A browser sends a page's requests to anything that it can reach,
  * including this machine and the local network. It also names the page's origin, in headers that a page cannot change.
  * Other programs do not send those headers.
  */
@@ -41,7 +41,7 @@ public final class CrossSiteCheck {
             throw Problem.of(
                             403,
                             "other-site",
-                            "A page of another site may not send this request; use a program, such as curl, or type"
+                            "Cross-site requests are not allowed; use a program, such as curl, or type"
                                     + " the address into the browser. site=" + from.site() + " origin=" + from.origin(),
                             false)
                     .refused();
@@ -52,7 +52,7 @@ public final class CrossSiteCheck {
                                 403,
                                 "other-host",
                                 "The Host header is not a name of this node; use the node's own name or IP address,"
-                                        + " or add this name to its setting http-hosts. host=" + host,
+                                        + " or add this name to the http-hosts setting. host=" + host,
                                 false)
                         .with("host", host)
                         .refused();
