@@ -7,7 +7,7 @@ import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
- * Opens backends that keep locks in etcd.
+ * The provider of backends that keep locks in etcd.
  *
  * <p>{@code etcd://user:password@one,two,three:2379/prefix} names members of a cluster, and what all keys begin with
  * ({@code /locker} unless given). {@code etcds://} is the same with TLS.
@@ -17,7 +17,7 @@ import java.util.Set;
  */
 public final class EtcdBackendProvider implements BackendProvider {
 
-    /** Makes the provider; called by the service loader. */
+    /** Creates the provider; called by the service loader. */
     public EtcdBackendProvider() {}
 
     @Override

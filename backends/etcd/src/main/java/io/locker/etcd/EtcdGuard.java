@@ -20,10 +20,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Changes keys in etcd only if no later holder of the lock has been there. The lock may be on any backend.
+ * A guard that changes keys in etcd only if no later holder of the lock has presented its fencing token. The lock may
+ * be on any backend.
  *
  * <p>The guard keeps the greatest token of each resource in the key {@code PREFIX/fences/RESOURCE}. One transaction
- * compares it, raises it and makes the changes. Nobody may delete these keys while a holder can still come.
+ * compares it, raises it and makes the changes. These keys must not be deleted while a holder may still write.
  *
  * <p>All methods may be called from any thread, and block for the request timeout at most.
  */
@@ -42,7 +43,7 @@ public final class EtcdGuard implements AutoCloseable {
      * @param address as for {@linkplain EtcdBackendProvider the backend}
      * @param requestTimeout how long one call may take; more than zero
      * @return the guard, which the caller closes
-     * @throws IllegalArgumentException if the address or the timeout makes no sense
+     * @throws IllegalArgumentException if the address or the timeout is invalid
      * @throws BackendUnavailableException if etcd cannot be reached or used; a retry is safe
      */
     public static EtcdGuard open(String address, Duration requestTimeout) {
@@ -55,11 +56,11 @@ public final class EtcdGuard implements AutoCloseable {
     }
 
     /**
-     * Shows a token without changing anything else, so that no earlier holder changes the resource any more. Call it
-     * before you read what you are going to change.
+     * Records a token without changing anything else, so that no earlier holder can change the resource any more. Call
+     * it before you read what you are going to change.
      *
      * @param offer the resource and the token
-     * @throws StaleTokenException if a later holder has been here
+     * @throws StaleTokenException if a later holder has presented its token
      * @throws LockException if etcd fails; a retry is safe
      */
     public void show(Offer offer) {
@@ -67,13 +68,13 @@ public final class EtcdGuard implements AutoCloseable {
     }
 
     /**
-     * Puts and deletes keys, all or none, if no later holder has been at the resource. With etcd's default settings,
-     * these are 127 keys at most.
+     * Atomically puts and deletes keys, unless a later holder has presented its token for the resource. With etcd's
+     * default settings, the limit is 127 keys.
      *
      * @param offer the resource and the token
      * @param puts whole keys, to which no prefix is added, with their new values
      * @param deletes other whole keys
-     * @throws StaleTokenException if a later holder has been here; nothing was changed
+     * @throws StaleTokenException if a later holder has presented its token; nothing was changed
      * @throws BackendUnavailableException if etcd cannot be reached or refuses; nothing was changed
      * @throws OutcomeUnknownException if the changes may have been made; the guard repeats nothing
      */
@@ -107,7 +108,7 @@ public final class EtcdGuard implements AutoCloseable {
         }
     }
 
-    /** Gives back connections and threads. A second call does nothing. */
+    /** Releases the guard's connections and threads. A second call does nothing. */
     @Override
     public void close() {
         client.close();

@@ -7,7 +7,7 @@ import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
- * Opens backends that keep locks in Kafka: each log is a partition of a topic.
+ * The provider of backends that keep locks in Kafka: each log is a partition of a topic.
  *
  * <p>{@code kafka://one:9092,two:9092/locker} names the bootstrap brokers and the topic. If the topic is missing,
  * Locker creates it, together with {@code locker-snapshots}. Locker refuses topic settings that would make locks

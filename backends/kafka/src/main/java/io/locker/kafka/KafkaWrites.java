@@ -15,9 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Writes fenced values into the log that also holds the locks. A write is ordered with the entries that grant and
- * release the lock, and is valid only if its writer holds the lock <i>at that position</i>. All readers see the same
- * entries in the same order, so they agree on each write, however late it was.
+ * A client that writes fenced values to the log that also holds the locks. A write is ordered with the entries that
+ * grant and release the lock, and is valid only if its writer holds the lock <i>at that position</i>. All readers see
+ * the same entries in the same order, so they agree on each write, however late it was.
  *
  * <pre>{@code
  * try (KafkaWrites writes = KafkaWrites.open("kafka://broker/locker")) {
@@ -47,18 +47,18 @@ public final class KafkaWrites implements AutoCloseable {
      */
     public record Write(LockName lock, FencingToken token, long index, String text) {}
 
-    /** Receives valid writes. */
+    /** A callback that receives valid writes. */
     public interface Reader {
 
         /**
-         * Takes the next write. Called by one thread at a time; slow work holds up this reader only.
+         * Receives the next write. Called by one thread at a time; slow work holds up this reader only.
          *
          * @param write the write, which counts
          */
         void write(Write write);
 
         /**
-         * The reading ended and will not go on: read anew, after the last write that was taken.
+         * Reports that the subscription has ended. To continue, subscribe again after the last write received.
          *
          * @param why what happened
          */
@@ -68,7 +68,10 @@ public final class KafkaWrites implements AutoCloseable {
     /** A subscription to the writes of one partition. */
     public interface Reading extends AutoCloseable {
 
-        /** Ends it; the reader is not called after this returns, unless it is this reader that calls. */
+        /**
+         * Ends the subscription. The reader is not called after this method returns, unless the reader itself is the
+         * caller.
+         */
         @Override
         void close();
     }

@@ -8,7 +8,7 @@ import io.locker.spi.BackendUri;
 import java.nio.file.Path;
 import java.util.Set;
 
-/** Opens {@code nis://master/domain?secretFile=FILE}. */
+/** The provider of backends with addresses of the form {@code nis://master/domain?secretFile=FILE}. */
 public final class NisBackendProvider implements BackendProvider {
 
     /** Creates the provider. Called by {@link java.util.ServiceLoader}. */

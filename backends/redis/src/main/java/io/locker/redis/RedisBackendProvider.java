@@ -7,7 +7,8 @@ import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
- * Opens backends that keep locks in Redis or Valkey: one server, a primary that Sentinel watches, or a cluster.
+ * The provider of backends that keep locks in Redis or Valkey: one server, a primary that Sentinel monitors, or a
+ * cluster.
  *
  * <p>{@code redis://user:password@host:6379/0} is one server, {@code rediss://} the same with TLS. Several addresses
  * ({@code redis://one,two,three}) are tried in turn until one leads to the primary, which is how a cluster is named.
@@ -24,7 +25,7 @@ import java.util.Set;
  */
 public final class RedisBackendProvider implements BackendProvider {
 
-    /** Makes the provider; called by the service loader. */
+    /** Creates the provider; called by the service loader. */
     public RedisBackendProvider() {}
 
     @Override

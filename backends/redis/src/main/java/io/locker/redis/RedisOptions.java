@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Opens a Redis backend with settings that an address cannot express. Instances are immutable. */
+/** The options for opening a Redis backend with settings that an address cannot express. Instances are immutable. */
 public final class RedisOptions {
     private static final RedisOptions DEFAULTS = new RedisOptions(null, null, null);
 
@@ -27,7 +27,7 @@ public final class RedisOptions {
     }
 
     /**
-     * Returns the options that take everything from the address.
+     * Returns the default options, which take all settings from the address.
      *
      * @return the default options
      */

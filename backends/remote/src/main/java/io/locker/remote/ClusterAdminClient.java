@@ -30,8 +30,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Administers the nodes of a lock server: their status, the membership and the leadership. Thread-safe; every method
- * blocks for at most the given timeout.
+ * A client that queries the status of a lock server's nodes and manages their membership and leadership. Thread-safe;
+ * every method blocks for at most the given timeout.
  */
 public final class ClusterAdminClient implements AutoCloseable {
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -51,7 +51,7 @@ public final class ClusterAdminClient implements AutoCloseable {
     }
 
     /**
-     * The status of one node of the address.
+     * The status of one node listed in the address.
      *
      * @param address the node as the address names it
      * @param view the node's response; empty if it did not respond
@@ -80,7 +80,7 @@ public final class ClusterAdminClient implements AutoCloseable {
      */
     public record Leadership(long term, String leader, List<String> members, Map<String, String> addresses) {
         /**
-         * Copies the collections.
+         * Creates an instance with copies of the given collections.
          *
          * @param term the number of the term
          * @param leader the leader
@@ -94,7 +94,7 @@ public final class ClusterAdminClient implements AutoCloseable {
     }
 
     /**
-     * The counts of a node's lock table.
+     * The statistics of a node's lock table.
      *
      * @param applied how many entries of the log were applied
      * @param lines the number of client connections
@@ -109,7 +109,7 @@ public final class ClusterAdminClient implements AutoCloseable {
         SERVES,
         /** The node is a member, and is in contact with the leader. */
         FOLLOWS,
-        /** The node knows of no leader that serves clients. */
+        /** The node is not aware of any leader that serves clients. */
         NO_LEADER,
         /** The node does not vote until the cluster admits it. */
         WAITS_TO_JOIN,
@@ -131,7 +131,7 @@ public final class ClusterAdminClient implements AutoCloseable {
     }
 
     /**
-     * One node.
+     * A node of the cluster, with its status and role.
      *
      * @param name the node's peer address; empty if unknown
      * @param status the node's response
@@ -157,7 +157,7 @@ public final class ClusterAdminClient implements AutoCloseable {
      */
     public record Health(List<Node> nodes) {
         /**
-         * Copies the list.
+         * Creates an instance with a copy of the given list.
          *
          * @param nodes the nodes
          */
@@ -214,7 +214,7 @@ public final class ClusterAdminClient implements AutoCloseable {
     }
 
     /**
-     * Requests the status of every node of the address.
+     * Requests the status of every node listed in the address.
      *
      * @return one status for each node, in the order of the address, including nodes that do not respond
      */

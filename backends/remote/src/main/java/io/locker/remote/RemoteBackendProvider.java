@@ -6,7 +6,7 @@ import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
- * Opens backends on Locker's own lock server.
+ * The provider of backends that use Locker's own lock server.
  *
  * <p>{@code locker://one,two:7420} names any nodes of one cluster, in any order; the default port is 7420. Each node
  * directs the client to the leader. {@code lockers:} uses TLS. Parameters: {@code token} or {@code tokenFile}, the

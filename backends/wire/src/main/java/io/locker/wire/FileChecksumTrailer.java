@@ -54,7 +54,7 @@ public final class FileChecksumTrailer {
     }
 
     /**
-     * Checks a file.
+     * Verifies a file against the checksum in its last line.
      *
      * @param file the file
      * @return the number of bytes before its last line

@@ -13,8 +13,8 @@ public final class GrpcMetadataKeys {
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     /**
-     * A request header: how many milliseconds the client will wait at a node that knows of no leader, instead of being
-     * refused.
+     * A request header with the time, in milliseconds, that the client will wait for a leader at a node that has none,
+     * instead of being refused.
      */
     public static final Metadata.Key<String> PATIENCE =
             Metadata.Key.of("locker-patience-millis", Metadata.ASCII_STRING_MARSHALLER);

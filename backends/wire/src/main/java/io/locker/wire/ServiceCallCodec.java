@@ -4,7 +4,7 @@ import io.locker.api.LockName;
 import io.locker.service.ServiceCall;
 import io.locker.wire.proto.Proto;
 
-/** Converts a client's calls to and from Protobuf. */
+/** A codec that converts a client's calls to and from Protobuf. */
 public final class ServiceCallCodec {
     private ServiceCallCodec() {}
 

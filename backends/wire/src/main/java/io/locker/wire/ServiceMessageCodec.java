@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the service's messages to and from Protobuf. */
+/** A codec that converts the service's messages to and from Protobuf. */
 public final class ServiceMessageCodec {
     private ServiceMessageCodec() {}
 

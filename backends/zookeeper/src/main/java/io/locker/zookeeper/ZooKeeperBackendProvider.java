@@ -7,7 +7,7 @@ import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
- * Opens backends that keep locks in ZooKeeper.
+ * The provider of backends that keep locks in ZooKeeper.
  *
  * <p>{@code zookeeper://user:password@one,two,three:2181/root} names the servers of an ensemble, and the znode below
  * which the locks are ({@code /locker} unless given). User and password are those of the {@code digest} scheme.
@@ -20,7 +20,7 @@ import java.util.Set;
  */
 public final class ZooKeeperBackendProvider implements BackendProvider {
 
-    /** Makes the provider; called by the service loader. */
+    /** Creates the provider; called by the service loader. */
     public ZooKeeperBackendProvider() {}
 
     @Override

@@ -18,11 +18,12 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Changes znodes only if no later holder of the lock has been there. The lock may be on any backend.
+ * A guard that changes znodes only if no later holder of the lock has presented its fencing token. The lock may be on
+ * any backend.
  *
  * <p>The guard keeps the greatest token of each resource in a znode below its root. It reads that znode, and puts a
- * condition on its version into the multi with the caller's operations. Nobody may delete these znodes while a holder
- * can still come.
+ * condition on its version into the multi with the caller's operations. These znodes must not be deleted while a holder
+ * may still write.
  *
  * <p>All methods may be called from any thread, and block for as long as the client does.
  */
@@ -31,12 +32,12 @@ public final class ZooKeeperGuard {
     private final ZnodeLayout layout;
 
     /**
-     * Makes a guard. No I/O.
+     * Creates a guard without contacting ZooKeeper.
      *
      * @param client the program's client, which the program closes
      * @param root where the tokens are kept, such as {@code /orders/fences}; created when it is needed
      * @param acl the ACL of the znodes that the guard creates
-     * @throws IllegalArgumentException if the root is no plain path
+     * @throws IllegalArgumentException if the root is not a valid path
      */
     public ZooKeeperGuard(ZooKeeper client, String root, List<ACL> acl) {
         this.client = Objects.requireNonNull(client, "client");
@@ -44,11 +45,11 @@ public final class ZooKeeperGuard {
     }
 
     /**
-     * Shows a token without changing anything else, so that no earlier holder changes the resource any more. Call it
-     * before you read what you are going to change.
+     * Records a token without changing anything else, so that no earlier holder can change the resource any more. Call
+     * it before you read what you are going to change.
      *
      * @param offer the resource and the token
-     * @throws StaleTokenException if a later holder has been here
+     * @throws StaleTokenException if a later holder has presented its token
      * @throws KeeperException if ZooKeeper fails; a retry is safe
      * @throws InterruptedException if interrupted; a retry is safe
      */
@@ -57,12 +58,12 @@ public final class ZooKeeperGuard {
     }
 
     /**
-     * Runs operations, all or none, if no later holder has been at the resource.
+     * Atomically runs operations, unless a later holder has presented its token for the resource.
      *
      * @param offer the resource and the token
      * @param operations creates, deletes, writes and checks
      * @return the result of each operation
-     * @throws StaleTokenException if a later holder has been here; nothing was changed
+     * @throws StaleTokenException if a later holder has presented its token; nothing was changed
      * @throws KeeperException as {@link ZooKeeper#multi(Iterable)}; the first of its results is the guard's own. After
      *     a lost connection the outcome is unknown, and the guard repeats nothing
      * @throws InterruptedException if interrupted; the outcome is unknown

@@ -3,10 +3,10 @@ package io.locker.jdbc.connection;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Opens the physical connections of a {@link ConnectionPool}. Thread-safe. */
+/** A factory for the physical connections of a {@link ConnectionPool}. Thread-safe. */
 public interface ConnectionOpener {
 
-    /** A new connection in autocommit mode, and a name for the host that it leads to. */
+    /** A new connection in autocommit mode, and the name of its host. */
     record Opened(Connection connection, String host) {}
 
     /** Opens a connection before a deadline of {@link System#nanoTime()}. */

@@ -15,7 +15,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's own connections, which are opened on demand. Heartbeats do not count against the limit for requests.
+ * A pool of a client's own connections, which are opened on demand. Heartbeats do not count against the limit for
+ * requests.
  *
  * <p>The pool does not validate a connection before use, which would cost a round trip. Instead, one failure discards
  * all idle connections, and makes those in use suspect. Suspects are aborted when a new connection succeeds. Until then

@@ -11,7 +11,7 @@ public interface ConnectionSource {
     /** The purpose of a connection. Heartbeats get their own where possible, so that no request delays them. */
     enum Purpose {
         REQUEST,
-        /** Opens or closes a session, on the connection for heartbeats. */
+        /** A request that opens or closes a session; it uses the heartbeat connection. */
         SESSION,
         HEARTBEAT
     }
@@ -26,7 +26,7 @@ public interface ConnectionSource {
         /** Records that the host did not respond in time. To be called before {@link #end}. */
         default void reportSilent() {}
 
-        /** Returns whether a successor is ready, so that a long-term borrower should switch to it. */
+        /** Returns whether a replacement connection is ready, to which a long-term borrower should switch. */
         default boolean isReplaced() {
             return false;
         }
@@ -38,10 +38,14 @@ public interface ConnectionSource {
     /** Borrows a connection before a deadline of {@link System#nanoTime()}. */
     BorrowedConnection borrow(Purpose use, long deadline) throws SQLException;
 
-    /** Borrows a connection without a time limit. Discarding it also ends a read that is blocked on it. */
+    /**
+     * Borrows a connection that the caller may keep indefinitely. Discarding it also ends a read that is blocked on it.
+     */
     BorrowedConnection openToKeep(long deadline) throws SQLException;
 
-    /** Returns whether the connections belong to the application's pool, which reports a discarded one as a fault. */
+    /**
+     * Returns whether the connections belong to the application's pool, which reports discarded connections as errors.
+     */
     boolean belongsToProgram();
 
     /** Closes Locker's own unused connections, without waiting for the network. */

@@ -3,7 +3,7 @@ package io.locker.jdbc.connection;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Methods that close a connection whose errors no longer matter. */
+/** Utility methods that close a connection and ignore any errors. */
 public final class Connections {
     private Connections() {}
 

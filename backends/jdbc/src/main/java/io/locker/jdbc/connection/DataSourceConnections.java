@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** Borrows connections from the application's pool, and returns them with their original settings. */
+/** A source that borrows connections from the application's pool and returns them with their original settings. */
 public final class DataSourceConnections implements ConnectionSource {
     private final DataSource dataSource;
     private final Dialect dialect;

@@ -10,7 +10,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses how to use the application's data source without competing for its connections. Locker opens connections of
+ * A strategy for using the application's data source without competing for its connections. Locker opens connections of
  * its own if it can, and otherwise reserves some of the pool's.
  */
 public final class DataSourceStrategy {

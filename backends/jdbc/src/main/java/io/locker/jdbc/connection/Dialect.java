@@ -4,13 +4,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
 
-/** What Locker must know about a database and its drivers to use an application's data source. */
+/** The database-specific and driver-specific operations that Locker needs to use an application's data source. */
 public interface Dialect {
 
-    /** Returns a query for one text that identifies the user, the database and the server. */
+    /** Returns a query for a single string that identifies the user, the database and the server. */
     String identityQuery();
 
-    /** Returns whether a connection from the source belongs to no pool. */
+    /** Returns whether a connection from the source is unpooled. */
     boolean isUnpooled(DataSource source, Connection connection);
 
     /** Returns false only if the connection certainly has no open transaction. */

@@ -11,8 +11,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens connections as a HikariCP pool does, but outside the pool: with its driver, its current credentials and its
- * {@code connectionInitSql}. HikariCP is optional, so any use of this class can throw a {@link LinkageError}.
+ * A factory that opens connections outside a HikariCP pool, using the pool's driver, current credentials and {@code
+ * connectionInitSql}. HikariCP is optional, so any use of this class can throw a {@link LinkageError}.
  */
 public final class HikariBypass {
     private final DataSource source;

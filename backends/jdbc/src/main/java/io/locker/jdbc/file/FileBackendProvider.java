@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * Opens {@code file:} backends, which keep locks in an SQLite database on this machine.
+ * The provider of {@code file:} backends, which keep locks in an SQLite database on this machine.
  *
  * <p>{@code file:/var/lib/app/locks} names a directory, which is created if it is missing. {@code file:~/locks} is in
  * the user's home, and {@code file:locks} is relative to the working directory. {@code file:} alone is

@@ -9,7 +9,7 @@ import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
- * Opens {@code mysql:} and {@code mariadb:} backends. Either scheme works with either server.
+ * The provider of {@code mysql:} and {@code mariadb:} backends. Either scheme works with either server.
  *
  * <p>{@code mysql://user:password@host1:3306,host2/database} names the database and the servers, of which the writable
  * one is used. An address needs {@code org.mariadb.jdbc:mariadb-java-client} on the class path. An application that has

@@ -10,7 +10,7 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 /**
- * The settings of a MySQL or MariaDB backend, and the way to open one on an application's {@link DataSource}. Instances
+ * The options for opening a MySQL or MariaDB backend on the application's {@link DataSource}. Instances
  * are immutable.
  *
  * <pre>{@code
@@ -27,7 +27,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
             new MysqlOptions("locker", Duration.ofMillis(500), ConnectionSource.DEFAULT_CONNECTIONS);
 
     /**
-     * Checks the components.
+     * Validates the components.
      *
      * @param prefix as above
      * @param lookAgain as above
@@ -70,7 +70,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
     }
 
     /**
-     * Sets how often a waiter reads its lock without a wake-up.
+     * Sets the interval at which a waiter polls its lock if no wake-up arrives.
      *
      * @param lookAgain at least a millisecond
      * @return a changed copy
@@ -80,7 +80,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
     }
 
     /**
-     * Sets the maximum number of own connections for requests. It does not affect reserved connections.
+     * Sets the maximum number of connections that Locker opens for requests. It does not affect reserved connections.
      *
      * @param connections from 1 to 100
      * @return a changed copy

@@ -8,7 +8,7 @@ import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
- * Opens {@code postgresql:} backends, which keep locks in a PostgreSQL database.
+ * The provider of {@code postgresql:} backends, which keep locks in a PostgreSQL database.
  *
  * <p>{@code postgresql://user:password@host1:5432,host2/database?schema=locker} names the servers and the database;
  * Locker uses the primary. Locker's own parameters are {@code schema} (by default {@code locker}), {@code lookAgain},

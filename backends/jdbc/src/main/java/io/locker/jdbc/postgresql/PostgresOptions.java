@@ -11,7 +11,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options of a PostgreSQL backend, and methods that open one on the application's {@link DataSource}. Immutable;
+ * The options for opening a PostgreSQL backend on the application's {@link DataSource}. Immutable;
  * each setter returns a modified copy.
  *
  * <pre>{@code

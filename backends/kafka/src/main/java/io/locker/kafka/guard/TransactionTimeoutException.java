@@ -5,7 +5,7 @@ import java.time.Duration;
 import org.apache.kafka.common.KafkaException;
 
 /**
- * Kafka refused a transaction that took too long. Nothing was committed, and the guard can write again.
+ * Thrown when Kafka refuses a transaction that took too long. Nothing was committed, and the guard can write again.
  *
  * <p>In one rare case, this is thrown although the records are committed: Kafka accepts the overdue commit, its
  * response is lost, and a stale holder initializes its producer before the commit is retried.

@@ -18,7 +18,7 @@ import org.apache.kafka.common.errors.ProducerFencedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes to Kafka topics in transactions that a stale holder of a lock cannot commit.
+ * A guard that writes to Kafka topics in transactions that a stale holder of a lock cannot commit.
  *
  * <p>All holders of a lock use one {@code transactional.id}, such as the lock's name. Kafka admits only the producer
  * that was initialized last, so a stale holder that initializes its producer fences the current one. The guard
@@ -103,7 +103,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     }
 
     /**
-     * Creates producers with identical settings.
+     * A factory for producers with identical settings.
      *
      * @param <K> the type of the records' keys
      * @param <V> the type of the records' values
@@ -120,7 +120,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     }
 
     /**
-     * Sends the records of one transaction.
+     * A callback that sends the records of one transaction.
      *
      * @param <K> the type of the records' keys
      * @param <V> the type of the records' values

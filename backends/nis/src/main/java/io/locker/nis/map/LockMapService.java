@@ -43,7 +43,7 @@ public final class LockMapService {
         this.warnings = warnings;
     }
 
-    /** Returns what an {@link RpcServer} needs to serve the map to these clients. */
+    /** Returns the service with which an {@link RpcServer} serves the map to the given clients. */
     public RpcServer.Service servedTo(Predicate<InetAddress> clients) {
         IntFunction<XdrWriter> noValue = status -> value(status, "");
         Map<Integer, RpcProgram.Procedure> udp = new HashMap<>();

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Serves one RPC program on one port, over TCP and UDP. It serves {@value #WORKERS} connections and as many datagrams
- * at a time, and drops the excess; RPC clients retry.
+ * A server for one RPC program on one port, over TCP and UDP. It serves {@value #WORKERS} connections and as many
+ * datagrams at a time, and drops the excess; RPC clients retry.
  */
 public final class RpcServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RpcServer.class.getName());

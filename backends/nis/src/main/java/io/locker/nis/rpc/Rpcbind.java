@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A client of rpcbind (RFC 1833), which knows the ports of the RPC programs of a machine. */
+/** A client of rpcbind (RFC 1833), which maps a machine's RPC programs to their ports. */
 public final class Rpcbind {
     private static final RpcProgram PORTMAP = new RpcProgram("rpcbind", 100_000, 2);
     private static final RpcProgram RPCBIND = new RpcProgram("rpcbind", 100_000, 3);

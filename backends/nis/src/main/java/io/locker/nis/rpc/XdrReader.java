@@ -4,7 +4,9 @@ import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Reads values in XDR (RFC 4506). It checks each length against the message before it allocates anything. */
+/**
+ * A reader of values encoded in XDR (RFC 4506). It checks each length against the message before it allocates anything.
+ */
 public final class XdrReader {
     private final ByteBuffer in;
 

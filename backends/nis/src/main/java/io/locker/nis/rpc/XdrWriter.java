@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Writes values in XDR (RFC 4506). Strings are UTF-8. */
+/** A writer that encodes values in XDR (RFC 4506). Strings are UTF-8. */
 public final class XdrWriter {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
@@ -38,12 +38,12 @@ public final class XdrWriter {
         return this;
     }
 
-    /** Returns how many bytes were written. */
+    /** Returns the number of bytes written. */
     public int size() {
         return out.size();
     }
 
-    /** Returns a copy of what was written. */
+    /** Returns a copy of the bytes written. */
     public byte[] toBytes() {
         return out.toByteArray();
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
-/** Looks up keys in the maps of a NIS domain. Thread-safe; keeps a few connections open. */
+/** A client that looks up keys in the maps of a NIS domain. Thread-safe; keeps a few connections open. */
 public final class YpClient implements AutoCloseable {
     private static final int IDLE_CONNECTIONS = 4;
     private static final Backoff MISSING_MAP = Backoff.ofMillis(1, 512);

@@ -1,6 +1,6 @@
 package io.locker.nis.rpc;
 
-/** The numbers of the NIS protocols, named as in {@code yp.x} and {@code yppasswd.x}. */
+/** The constants of the NIS protocols, named as in {@code yp.x} and {@code yppasswd.x}. */
 public final class YpConstants {
     public static final RpcProgram YPSERV = new RpcProgram("ypserv", 100_004, 2);
     public static final RpcProgram YPPASSWDD = new RpcProgram("yppasswdd", 100_009, 1);
