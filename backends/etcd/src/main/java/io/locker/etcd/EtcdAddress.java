@@ -44,7 +44,7 @@ record EtcdAddress(
         String prefix = path.isEmpty() ? "/locker" : path;
         if (!prefix.matches("[A-Za-z0-9_./-]{1,200}")) {
             throw new IllegalArgumentException(
-                    "A prefix has up to 200 of the characters A-Z a-z 0-9 _ . / -. prefix=" + prefix);
+                    "The prefix must have at most 200 of the characters A-Z a-z 0-9 _ . / -. prefix=" + prefix);
         }
         Credentials login = authority.userAndPassword(password).orElse(null);
         TlsOptions tls = TlsOptions.of(uri, uri.scheme().equals("etcds"), "etcds");
@@ -64,7 +64,8 @@ record EtcdAddress(
             // Told below.
         }
         throw new IllegalArgumentException(
-                "A host of etcd is an IP address, or a name of letters, digits, dots and hyphens. host=" + host.host());
+                "An etcd host must be an IP address or a name that consists of letters, digits, dots and hyphens. host="
+                        + host.host());
     }
 
     @Override

@@ -98,7 +98,7 @@ final class EtcdClient implements AutoCloseable {
             }
             TxnResponse response = callIdempotent(EtcdMethods.TXN, EtcdRequests.txn(reads), deadline);
             if (response.getResultsCount() != reads.size()) {
-                throw new BackendUnavailableException("The response of etcd is incomplete. address=" + address, null);
+                throw new BackendUnavailableException("The response from etcd is incomplete. address=" + address, null);
             }
             int result = 0;
             for (List<EtcdRequests.KeyRange> group : groups.subList(found.size(), end)) {
@@ -159,7 +159,7 @@ final class EtcdClient implements AutoCloseable {
     private <Q extends Message, R extends Message> R call(
             MethodDescriptor<Q, R> method, Q request, boolean idempotent, long deadline) throws EtcdException {
         if (time.nanos() - deadline >= 0) {
-            throw new BackendUnavailableException("No answer came from etcd in time. address=" + address, null);
+            throw new BackendUnavailableException("The request to etcd timed out. address=" + address, null);
         }
         try {
             long highest = revisions.highest();

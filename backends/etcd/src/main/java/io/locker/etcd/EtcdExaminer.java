@@ -30,7 +30,7 @@ final class EtcdExaminer {
             checkup.sound(Check.REPLICATION, "A majority of the members confirmed a read.");
             checkup.notChecked(
                     Check.DURABILITY,
-                    "etcd waits for the disk unless it runs with --unsafe-no-fsync, which a client cannot see.");
+                    "etcd syncs writes to disk unless it runs with --unsafe-no-fsync, which a client cannot detect.");
             examineStatus(client, checkup);
         }
     }
@@ -47,7 +47,7 @@ final class EtcdExaminer {
         }
         checkup.version("etcd", status.getVersion(), "3.4");
         if (status.getErrorsList().isEmpty()) {
-            checkup.sound(Check.CAPACITY, "etcd has raised no alarm.");
+            checkup.sound(Check.CAPACITY, "etcd has no active alarms.");
         } else {
             checkup.finding(
                     Check.CAPACITY,

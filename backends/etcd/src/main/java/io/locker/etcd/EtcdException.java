@@ -40,7 +40,7 @@ final class EtcdException extends Exception {
 
     private static final int MAX_DETAIL = 200;
     private static final String NOT_ETCD =
-            "No etcd of version 3.4 or later answers here, over gRPC or through its JSON gateway; check the port.";
+            "The server does not offer the gRPC API or the JSON gateway of etcd 3.4 or later; check the port.";
 
     /** What Netty and the JDK report if the server speaks no HTTP/2. */
     private static final Pattern NOT_HTTP_2 =
@@ -48,9 +48,10 @@ final class EtcdException extends Exception {
 
     private static final List<Meaning> MEANINGS = List.of(
             new Meaning(
-                    "no leader", Kind.NOT_ACCEPTED, "The etcd cluster has no leader; look for members that are down."),
+                    "no leader", Kind.NOT_ACCEPTED, "The etcd cluster has no leader; check for members that are down."),
             new Meaning("too many requests", Kind.NOT_ACCEPTED, "The etcd cluster is overloaded."),
-            new Meaning("not supported for learner", Kind.NOT_ACCEPTED, "This member of etcd is a learner."),
+            new Meaning("not supported for learner", Kind.NOT_ACCEPTED,
+                    "The etcd member is a learner and cannot serve the request."),
             new Meaning(
                     "invalid auth token|revision of auth store is old",
                     Kind.UNAUTHENTICATED,
@@ -58,14 +59,15 @@ final class EtcdException extends Exception {
             new Meaning(
                     "user name is empty",
                     Kind.UNAUTHENTICATED,
-                    "This etcd asks for a login; write etcd://user:password@host."),
-            new Meaning("authentication is not enabled", Kind.LOGIN_DISABLED, "This etcd has no authentication."),
+                    "The etcd cluster requires authentication; use etcd://user:password@host."),
+            new Meaning("authentication is not enabled", Kind.LOGIN_DISABLED, "Authentication is not enabled in etcd."),
             new Meaning(
                     "authentication failed",
                     Kind.DENIED,
-                    "This etcd does not know the user, or the password is wrong."),
+                    "Authentication with etcd failed; check the user name and password."),
             new Meaning(
-                    "permission denied", Kind.DENIED, "The user of etcd needs a role with readwrite on the prefix."),
+                    "permission denied", Kind.DENIED,
+                            "The etcd user must have a role with readwrite permission on the prefix."),
             new Meaning(
                     "request is too large|received message larger than max",
                     Kind.REFUSED,
@@ -77,12 +79,12 @@ final class EtcdException extends Exception {
             new Meaning(
                     "duplicate key|key is not provided",
                     Kind.REFUSED,
-                    "A transaction of etcd changes each key once, and no key is empty."),
-            new Meaning("lease not found", Kind.LEASE_NOT_FOUND, "The lease in etcd has ended."),
+                    "An etcd transaction must not change a key twice or use an empty key."),
+            new Meaning("lease not found", Kind.LEASE_NOT_FOUND, "The etcd lease has expired or was revoked."),
             new Meaning(
                     "database space exceeded",
                     Kind.NO_SPACE,
-                    "The database of etcd is full; compact and defragment it, then disarm the alarm."));
+                    "The etcd database is full; compact and defragment it, then disarm the alarm."));
 
     private final Kind kind;
     private final String sentence;
@@ -112,7 +114,7 @@ final class EtcdException extends Exception {
                 || (status.getCode() == Status.Code.UNAVAILABLE && !said.contains("etcdserver:"));
         return new EtcdException(
                 Kind.UNKNOWN,
-                unanswered ? "No answer came from etcd." : "A request to etcd failed.",
+                unanswered ? "No response was received from etcd." : "A request to etcd failed.",
                 said,
                 status.getCause());
     }
@@ -128,11 +130,11 @@ final class EtcdException extends Exception {
         if (!new BackendUnavailableException("", cause).mayPass()) {
             return new EtcdException(
                     Kind.MEMBER_UNUSABLE,
-                    "TLS with etcd failed; check ca, cert, key and the name of the host.",
+                    "The TLS handshake with etcd failed; check ca, cert, key and the host name.",
                     said,
                     cause);
         }
-        return new EtcdException(Kind.NOT_ACCEPTED, "No member of etcd can be reached.", said, cause);
+        return new EtcdException(Kind.NOT_ACCEPTED, "No etcd member can be reached.", said, cause);
     }
 
     private static String detail(Status status) {
@@ -147,7 +149,8 @@ final class EtcdException extends Exception {
         return unusable.stream()
                 .findFirst()
                 .map(other ->
-                        new EtcdException(kind, sentence + " At one member: " + other.sentence, other.detail, this))
+                        new EtcdException(kind, sentence +
+                                " Another member failed: " + other.sentence, other.detail, this))
                 .orElse(this);
     }
 
@@ -176,6 +179,6 @@ final class EtcdException extends Exception {
 
     OutcomeUnknownException asUnknownOutcome(EtcdAddress address) {
         return new OutcomeUnknownException(
-                sentence + " The write may have been made. address=" + address + " detail=" + detail, this);
+                sentence + " The write may have been applied. address=" + address + " detail=" + detail, this);
     }
 }

@@ -87,7 +87,7 @@ final class EtcdGrpcConnection implements EtcdConnection {
         }
         CompletableFuture<?> unused = closed.whenComplete((status, cancellation) -> {
             if (cancellation != null) {
-                call.cancel("The client no longer waits for this call.", null);
+                call.cancel("The client cancelled the call.", null);
             }
         });
         return closed;

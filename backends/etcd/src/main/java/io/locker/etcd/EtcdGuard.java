@@ -48,7 +48,8 @@ public final class EtcdGuard implements AutoCloseable {
      */
     public static EtcdGuard open(String address, Duration requestTimeout) {
         if (requestTimeout.toMillis() < 1) {
-            throw new IllegalArgumentException("A request timeout is 1 ms at least. requestTimeout=" + requestTimeout);
+            throw new IllegalArgumentException(
+                    "The request timeout must be at least 1 ms. requestTimeout=" + requestTimeout);
         }
         EtcdAddress parsed = EtcdAddress.of(BackendUri.parse(address));
         return new EtcdGuard(
@@ -104,7 +105,7 @@ public final class EtcdGuard implements AutoCloseable {
             return new FencingToken(Long.parseLong(value));
         } catch (IllegalArgumentException e) {
             throw BackendUnavailableException.lasting(
-                    "A key of the guard holds no token; choose another prefix. key=" + fence, e);
+                    "The guard's key does not contain a valid fencing token; choose another prefix. key=" + fence, e);
         }
     }
 

@@ -92,7 +92,7 @@ record EtcdLockKeys(String document, String lowerBound) {
     LockRecord record(@Nullable String text, long revision, List<KeyValue> found) {
         if (text != null && !fitsToken(revision)) {
             throw BackendUnavailableException.lasting(
-                    "The revision of this etcd does not fit into a token; use another cluster. revision=" + revision,
+                    "The etcd revision is too large for a fencing token; use another cluster. revision=" + revision,
                     null);
         }
         String prefix = request("");

@@ -124,7 +124,7 @@ final class EtcdTransport implements AutoCloseable {
         lock.lock();
         try {
             if (closed) {
-                throw BackendUnavailableException.lasting("The client of etcd is closed.", null);
+                throw BackendUnavailableException.lasting("The etcd client is closed.", null);
             }
             long now = time.nanos();
             Current current = connections.get(member);

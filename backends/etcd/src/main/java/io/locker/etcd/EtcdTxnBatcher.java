@@ -78,7 +78,8 @@ final class EtcdTxnBatcher {
             RuntimeException failure = own.failure;
             throw failure != null
                     ? failure
-                    : new OutcomeUnknownException("The answer of etcd lacks the result of a write.", null);
+                    : new OutcomeUnknownException(
+                            "The response from etcd does not contain the result of the write.", null);
         }
         return commit;
     }

@@ -37,7 +37,7 @@ final class KafkaBackend implements PartitionedLog {
             ExistingTopics found = shared.topics().open();
             if (address.shape().partitions() != 0 && address.shape().partitions() != found.partitions()) {
                 throw BackendUnavailableException.lasting(
-                        "Kafka's topic has a different number of partitions than the address specifies. topic="
+                        "The Kafka topic has a different number of partitions than the address specifies. topic="
                                 + address.topic()
                                 + " partitions=" + found.partitions() + " needed="
                                 + address.shape().partitions(),

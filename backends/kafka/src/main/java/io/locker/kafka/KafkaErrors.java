@@ -80,14 +80,15 @@ final class KafkaErrors {
 
     private static String sentence(Throwable cause) {
         if (cause instanceof SslAuthenticationException) {
-            return "The TLS handshake with Kafka failed; check the settings that begin with ssl.";
+            return "The TLS handshake with Kafka failed; check the ssl.* settings.";
         }
         if (cause instanceof AuthenticationException) {
-            return "Kafka does not know this user, or the password is wrong; check the settings that begin with"
-                    + " sasl.";
+            return "Authentication with Kafka failed; check the user name, the password and the sasl.* settings.";
         }
         if (cause instanceof AuthorizationException) {
-            return "This Kafka user lacks a permission that Locker needs; docs/backends/kafka.md lists them.";
+            return
+                    "This Kafka user lacks a permission that Locker needs; docs/backends/kafka.md lists the required"
+                            + " permissions.";
         }
         if (cause instanceof TimeoutException) {
             return "Kafka cannot be reached, or did not respond in time.";

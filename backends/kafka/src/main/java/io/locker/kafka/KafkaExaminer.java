@@ -61,13 +61,13 @@ final class KafkaExaminer {
             TopicConfigCheck rules, TopicDescription topic, Config config, Checkup checkup) {
         try {
             rules.check(topic, config);
-            checkup.sound(Check.DURABILITY, "The topic's settings keep its entries. topic=" + topic.name());
+            checkup.sound(Check.DURABILITY, "The topic is configured to retain its entries. topic=" + topic.name());
         } catch (BackendUnavailableException unsafe) {
             checkup.finding(
                     Check.DURABILITY,
                     String.valueOf(unsafe.getMessage()),
                     Guarantee.LINEARIZABLE,
-                    "Make the change that the finding names. Until then, clients refuse to open the topic.");
+                    "Apply the change shown in the finding. Until then, clients will refuse to open the topic.");
         }
     }
 
@@ -82,7 +82,8 @@ final class KafkaExaminer {
                 .anyMatch(partition -> partition.replicas().size() == 1)) {
             checkup.finding(
                     Check.REPLICATION,
-                    "The topic has one replica, and Kafka does not wait for the disk, so a power cut can undo grants."
+                    "The topic has one replica, and Kafka does not sync writes to disk, so a power failure can undo"
+                            + " grants."
                             + field,
                     Guarantee.DURABLE,
                     "Give the topic three replicas, or protect the resource with a guard.");

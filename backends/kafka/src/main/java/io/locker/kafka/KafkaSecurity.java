@@ -65,12 +65,13 @@ final class KafkaSecurity {
             String module = LOGIN_MODULES.get(given.getOrDefault(SaslConfigs.SASL_MECHANISM, ""));
             require(
                     module != null,
-                    "A user in the address needs sasl.mechanism=PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512.");
+                    "Credentials in the address require sasl.mechanism=PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512.");
             require(
                     !given.containsKey(SaslConfigs.SASL_JAAS_CONFIG),
-                    "The login must be either in the address or in sasl.jaas.config.");
+                    "Credentials must be set either in the address or in sasl.jaas.config, not both.");
             settings.putIfAbsent(PROTOCOL, "SASL_SSL");
-            require(hasProtocol(settings, "SASL_.*"), "A user in the address needs a security.protocol with SASL.");
+            require(hasProtocol(settings, "SASL_.*"),
+                    "Credentials in the address require a security.protocol with SASL.");
             settings.put(SaslConfigs.SASL_JAAS_CONFIG, module + " required;");
             settings.put(SaslConfigs.SASL_CLIENT_CALLBACK_HANDLER_CLASS, LoginHandler.class);
             settings.put(LOGIN_SETTING, login);

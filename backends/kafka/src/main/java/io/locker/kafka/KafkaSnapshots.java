@@ -309,7 +309,7 @@ final class KafkaSnapshots {
         } catch (LockException e) {
             if (!toldAboutDeleting) {
                 toldAboutDeleting = true;
-                LOG.log(Level.WARNING, "Old entries were not deleted, so the log grows. log=" + log, e);
+                LOG.log(Level.WARNING, "Failed to delete old entries, so the log will keep growing. log=" + log, e);
             }
         }
     }

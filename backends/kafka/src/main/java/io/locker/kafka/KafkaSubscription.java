@@ -93,7 +93,7 @@ final class KafkaSubscription implements Subscription, Runnable {
     private void take(ConsumerRecord<byte[], byte[]> record) {
         Origin origin = KafkaRecordFormat.origin(record, route.topic);
         if (origin == Origin.FOREIGN && KafkaRecordFormat.isLockers(record) && route.isAnother.test(route.topic)) {
-            throw new BackendUnavailableException("Kafka's topic was deleted and re-created.", null);
+            throw new BackendUnavailableException("The Kafka topic was deleted and re-created.", null);
         }
         if (KafkaRecordFormat.index(record) < route.from || origin == Origin.FOREIGN) {
             return;

@@ -29,8 +29,8 @@ final class TopicConfigCheck {
         this.address = address;
         TopicRequirements shape = address.shape();
         rule("cleanup.policy", "delete", "Kafka would discard entries that are followed by others with the same key.");
-        rule("retention.ms", "-1", "Kafka would discard entries that are in no snapshot.");
-        rule("retention.bytes", "-1", "Kafka would discard entries that are in no snapshot.");
+        rule("retention.ms", "-1", "Kafka would discard entries that are not yet in a snapshot.");
+        rule("retention.bytes", "-1", "Kafka would discard entries that are not yet in a snapshot.");
         rule(
                 "unclean.leader.election.enable",
                 "false",
@@ -43,7 +43,7 @@ final class TopicConfigCheck {
                 "min.insync.replicas",
                 Integer.toString(shape.copiesInStep()),
                 value -> Long.parseLong(value) >= shape.copiesInStep(),
-                "An acknowledged entry could be lost with a single broker."));
+                "An acknowledged entry could be lost if a single broker fails."));
         rules.add(new TopicRule(
                 "max.message.bytes",
                 Integer.toString(LEAST_BYTES),
@@ -76,7 +76,7 @@ final class TopicConfigCheck {
             String value = entry == null ? null : entry.value();
             if (value != null && !rule.isMet.test(value)) {
                 throw BackendUnavailableException.lasting(
-                        "A setting of Kafka's topic makes locks unsafe. topic=" + topic.name() + " setting="
+                        "A setting of the Kafka topic makes locks unsafe. topic=" + topic.name() + " setting="
                                 + rule.setting + " value=" + value + " needed=" + rule.needed + " why=\""
                                 + rule.otherwise + "\" change=\"kafka-configs.sh --bootstrap-server "
                                 + address.servers() + " --alter --entity-type topics --entity-name " + topic.name()
@@ -88,7 +88,7 @@ final class TopicConfigCheck {
             int copies = partition.replicas().size();
             if (copies < address.shape().copies()) {
                 throw BackendUnavailableException.lasting(
-                        "Kafka's topic has too few replicas. topic=" + topic.name() + " partition="
+                        "The Kafka topic has too few replicas. topic=" + topic.name() + " partition="
                                 + partition.partition() + " setting=replication.factor value=" + copies + " needed="
                                 + address.shape().copies() + " change=\"raise it with"
                                 + " kafka-reassign-partitions.sh, or put replication=" + copies

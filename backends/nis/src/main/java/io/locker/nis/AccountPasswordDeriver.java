@@ -33,7 +33,7 @@ final class AccountPasswordDeriver {
             byte[] bytes = in.readNBytes(LONGEST + 1);
             String secret = new String(bytes, StandardCharsets.ISO_8859_1).strip();
             if (secret.length() < SHORTEST || bytes.length > LONGEST) {
-                throw new IllegalArgumentException("A secret has " + SHORTEST + " to " + LONGEST
+                throw new IllegalArgumentException("The secret must have " + SHORTEST + " to " + LONGEST
                         + " characters; openssl rand -base64 48 generates one. file=" + file);
             }
             return new AccountPasswordDeriver(secret);

@@ -117,15 +117,15 @@ final class BucketStore implements AutoCloseable {
 
     private LockException notPublished(String fields) {
         return new OutcomeUnknownException(
-                "A write was accepted, but the map did not show it in time; check that the"
-                        + " master builds passwd.byname with makedbm -c. address=" + passwd.address() + fields,
+                "A write was accepted, but did not appear in the map in time; check that the master builds"
+                        + " passwd.byname with makedbm -c. address=" + passwd.address() + fields,
                 null);
     }
 
     private LockException refused(String fields) {
         return new BackendUnavailableException(
-                "A write was refused until its timeout; check that yppasswdd runs with -e chfn, and that the master"
-                        + " builds passwd.byname. address=" + passwd.address() + fields,
+                "A write was refused until the request timed out; check that yppasswdd runs with -e chfn, and that the"
+                        + " master builds passwd.byname. address=" + passwd.address() + fields,
                 null);
     }
 

@@ -111,7 +111,8 @@ final class NisAccountClient implements AutoCloseable {
             return address.connect(YpConstants.YPPASSWDD, deadline);
         } catch (IOException e) {
             throw new BackendUnavailableException(
-                    "The NIS master accepts no writes. address=" + address + " detail=" + e.getMessage(), e);
+                    "Could not connect to yppasswdd on the NIS master. address="
+                            + address + " detail=" + e.getMessage(), e);
         }
     }
 

@@ -81,7 +81,7 @@ final class NisBackend implements StoreBackend {
         Deadline deadline = buckets.deadline();
         if (!deadline.time().take(deadline.atNanos(), writing)) {
             throw new BackendUnavailableException(
-                    "The request timed out behind other NIS writes of this client.", null);
+                    "The request timed out waiting for this client's other NIS writes.", null);
         }
         try {
             BucketStore.Result result = buckets.update(NisAccounts.ofLock(name), deadline, bucket -> {

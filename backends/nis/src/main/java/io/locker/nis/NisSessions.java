@@ -53,7 +53,7 @@ final class NisSessions implements StoreSessions {
     private boolean beatInTurn(String session, Deadline deadline) {
         if (!deadline.time().take(deadline.atNanos(), beating)) {
             throw new BackendUnavailableException(
-                    "The request timed out behind other NIS heartbeats of this client.", null);
+                    "The request timed out waiting for this client's other NIS heartbeats.", null);
         }
         try {
             return renew(session, deadline);

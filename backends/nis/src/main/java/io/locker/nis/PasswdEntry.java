@@ -15,7 +15,8 @@ record PasswdEntry(String name, int uid, int gid, String gecos) {
     static PasswdEntry parse(String line) {
         Matcher fields = LINE.matcher(line);
         if (!fields.matches()) {
-            throw new IllegalArgumentException("The line is not one that locker nis-accounts prints.");
+            throw new IllegalArgumentException(
+                    "The passwd entry must have the format that locker nis-accounts prints.");
         }
         return new PasswdEntry(
                 fields.group(1), Integer.parseInt(fields.group(2)), Integer.parseInt(fields.group(3)), fields.group(4));

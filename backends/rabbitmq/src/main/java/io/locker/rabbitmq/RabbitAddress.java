@@ -75,7 +75,8 @@ record RabbitAddress(
         }
         if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) < LEAST_BYTES) {
             throw new IllegalArgumentException(
-                    "The parameter maxBytes must be a number of bytes, and not below the minimum. maxBytes=" + text
+                    "The parameter maxBytes must be a number of bytes that is not less than the minimum. maxBytes="
+                            + text
                             + " atLeast=" + LEAST_BYTES);
         }
         return Long.parseLong(text);

@@ -75,7 +75,7 @@ final class RabbitBackend implements LogBackend {
             return present;
         }
         if (!time.take(deadline, connecting)) {
-            throw new BackendUnavailableException("RabbitMQ cannot be reached in time. " + shown(), null);
+            throw new BackendUnavailableException("RabbitMQ could not be reached in time. " + shown(), null);
         }
         try {
             return connected(deadline);
@@ -153,8 +153,8 @@ final class RabbitBackend implements LogBackend {
         List<String> parts = RabbitSnapshots.parts(snapshot.text());
         if (snapshot.text().length() > present.maxBytes() / 3) {
             throw BackendUnavailableException.lasting(
-                    "The snapshot is too large for this stream to retain; re-create the stream with a greater"
-                            + " maxBytes. characters="
+                    "The snapshot is too large for this stream to retain; re-create the stream with a larger maxBytes."
+                            + " characters="
                             + snapshot.text().length() + " maxBytes="
                             + present.maxBytes() + ' ' + shown(),
                     null);

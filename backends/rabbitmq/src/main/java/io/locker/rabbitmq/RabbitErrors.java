@@ -32,7 +32,7 @@ final class RabbitErrors {
         }
         if (failure instanceof AuthenticationFailureException
                 || failure instanceof PossibleAuthenticationFailureException) {
-            String message = "RabbitMQ does not know this user, or the password is wrong. user="
+            String message = "Authentication with RabbitMQ failed; check the user name and password. user="
                     + location.login().user() + where;
             // A server that is being stopped hangs up in the same place, without a word.
             return failure instanceof AuthenticationFailureException

@@ -51,7 +51,7 @@ final class RabbitExaminer {
             checkup.version(
                     "RabbitMQ", String.valueOf(connection.getServerProperties().get("version")), OLDEST);
             checkup.notChecked(
-                    Check.DURABILITY, "RabbitMQ does not wait for the disk, so durability rests on the replicas.");
+                    Check.DURABILITY, "RabbitMQ does not sync writes to disk, so durability depends on the replicas.");
             checkup.notChecked(
                     Check.REPLICATION, "AMQP does not reveal a stream's replicas; run rabbitmq-streams stream_status.");
         } finally {

@@ -273,7 +273,8 @@ final class RabbitLogConnection {
 
     private void send(long number, byte[] message, long deadline) {
         if (!time.take(deadline, sending)) {
-            throw new BackendUnavailableException("RabbitMQ accepts messages too slowly.", null);
+            throw new BackendUnavailableException(
+                    "The request timed out waiting for RabbitMQ to accept earlier messages.", null);
         }
         TimeSource.Timer watch = null;
         try {
@@ -438,7 +439,7 @@ final class RabbitLogConnection {
                     Arrival arrival = reading.next(Math.max(0, deadline - link.time.nanos()));
                     if (arrival == null) {
                         throw new BackendUnavailableException(
-                                "RabbitMQ did not deliver in time. "
+                                "RabbitMQ did not deliver the next message in time. "
                                         + link.location().shown(),
                                 null);
                     }

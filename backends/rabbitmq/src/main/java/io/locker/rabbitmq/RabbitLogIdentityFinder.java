@@ -39,7 +39,7 @@ final class RabbitLogIdentityFinder {
                 }
                 if (arrival.offset() >= end && !begins) {
                     throw BackendUnavailableException.lasting(
-                            "The stream has dropped its first messages, and no remaining one identifies the log. "
+                            "The stream has dropped its first messages, and no remaining message identifies the log. "
                                     + link.location().shown(),
                             null);
                 }

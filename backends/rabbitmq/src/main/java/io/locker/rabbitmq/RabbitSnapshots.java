@@ -89,8 +89,8 @@ final class RabbitSnapshots {
         }
         if (found != null || first > 0) {
             throw new BackendUnavailableException(
-                    "The stream has dropped entries that are in no snapshot; wait until another client has saved one,"
-                            + " or delete the stream. first=" + (first + 1) + ' '
+                    "The stream has dropped entries that no snapshot covers; wait until another client has saved a"
+                            + " snapshot, or delete the stream. first=" + (first + 1) + ' '
                             + link.location().shown(),
                     null);
         }

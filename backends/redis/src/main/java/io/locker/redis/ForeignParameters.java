@@ -44,7 +44,7 @@ final class ForeignParameters {
                     && !ALIASES.containsKey(name)
                     && !TRANSLATED.contains(name)
                     && !IGNORED.contains(name)) {
-                throw new IllegalArgumentException("The address has a parameter that this backend does not know. "
+                throw new IllegalArgumentException("The address has an unknown parameter. "
                         + uri.describeUnknown(name, ours));
             }
         }
@@ -71,7 +71,8 @@ final class ForeignParameters {
         }
         if (!ssl.equalsIgnoreCase("true")) {
             throw new IllegalArgumentException(
-                    "The parameter ssl must be true, or false with a scheme without TLS. address=" + uri);
+                    "The parameter ssl must be true or false, and must not be false if the scheme uses TLS. address="
+                            + uri);
         }
         return uri.scheme().replaceFirst("redis|valkey", "$0s");
     }
@@ -100,7 +101,7 @@ final class ForeignParameters {
             return rest;
         }
         if (!database.matches("[0-9]{1,5}")) {
-            throw new IllegalArgumentException("The parameter db must be the number of a database. address=" + uri);
+            throw new IllegalArgumentException("The parameter db must be a database number. address=" + uri);
         }
         int hostsStart = Math.max(2, rest.lastIndexOf('@') + 1);
         String place = rest.substring(hostsStart);
@@ -112,6 +113,7 @@ final class ForeignParameters {
 
     private IllegalArgumentException conflict(String setting) {
         return new IllegalArgumentException(
-                "The address gives a setting in two ways; remove one. setting=" + setting + " address=" + uri);
+                "The address specifies the same setting twice; remove one occurrence. setting="
+                        + setting + " address=" + uri);
     }
 }

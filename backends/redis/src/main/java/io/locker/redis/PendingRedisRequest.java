@@ -37,7 +37,7 @@ class PendingRedisRequest extends AsyncCommand<byte[], byte[], List<Object>> {
     @Override
     public void encode(ByteBuf buffer) {
         if (decide(Fate.WRITTEN) == Fate.WITHHELD) {
-            throw new RedisException("The request was given up.");
+            throw new RedisException("The request was abandoned before it was sent.");
         }
         super.encode(buffer);
     }

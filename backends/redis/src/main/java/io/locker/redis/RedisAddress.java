@@ -129,12 +129,13 @@ record RedisAddress(
     private static @Nullable String primary(BackendUri uri, String fragment, boolean sentinels) {
         String name = uri.parameters().getOrDefault("sentinelMasterId", BackendUri.decode(fragment));
         if (sentinels && name.isEmpty()) {
-            throw new IllegalArgumentException("An address of Sentinels names the primary that they watch, such as"
-                    + " redis-sentinel://one,two,three/0#mymaster. address=" + uri);
+            throw new IllegalArgumentException(
+                    "A Sentinel address must name the monitored primary, as in"
+                            + " redis-sentinel://one,two,three/0#mymaster. address=" + uri);
         }
         if (!sentinels && !name.isEmpty()) {
             throw new IllegalArgumentException(
-                    "Only an address of Sentinels names a primary; write redis-sentinel://. primary=" + name
+                    "Only a Sentinel address may name a primary; use redis-sentinel://. primary=" + name
                             + " address=" + uri);
         }
         return sentinels ? name : null;
@@ -143,7 +144,7 @@ record RedisAddress(
     private static int database(String text, BackendUri uri) {
         if (!text.matches("[0-9]{0,5}")) {
             throw new IllegalArgumentException(
-                    "The path of an address of Redis is the number of a database. path=" + text + " address=" + uri);
+                    "The path of a Redis address must be a database number. path=" + text + " address=" + uri);
         }
         return text.isEmpty() ? 0 : Integer.parseInt(text);
     }
@@ -153,7 +154,7 @@ record RedisAddress(
         String prefix = parameters.getOrDefault("prefix", "locker");
         if (!prefix.matches("[A-Za-z0-9_.:/-]{1,64}")) {
             throw new IllegalArgumentException(
-                    "The parameter prefix has 1 to 64 of the characters A-Z a-z 0-9 _ . : / -. prefix=" + prefix);
+                    "The parameter prefix must have 1 to 64 of the characters A-Z a-z 0-9 _ . : / -. prefix=" + prefix);
         }
         String keyPrefix = parameters.getOrDefault("keyPrefix", "");
         if (!keyPrefix.matches("[A-Za-z0-9_.:/-]{0,64}")) {
@@ -174,7 +175,7 @@ record RedisAddress(
     private static int number(String parameter, String text) {
         if (!text.matches("[0-9]{1,6}")) {
             throw new IllegalArgumentException(
-                    "A parameter that is a number has digits only. parameter=" + parameter + " value=" + text);
+                    "The parameter must be a number from 0 to 999999. parameter=" + parameter + " value=" + text);
         }
         return Integer.parseInt(text);
     }
@@ -182,7 +183,7 @@ record RedisAddress(
     private static boolean yesOrNo(String parameter, String text) {
         if (!text.equals("true") && !text.equals("false")) {
             throw new IllegalArgumentException(
-                    "A parameter that is yes or no is true or false. parameter=" + parameter + " value=" + text);
+                    "The parameter must be true or false. parameter=" + parameter + " value=" + text);
         }
         return text.equals("true");
     }

@@ -65,7 +65,7 @@ final class RedisBackend implements StoreBackend {
             within = longest.compareTo(CONFIRM_WITHIN) < 0 ? longest : CONFIRM_WITHIN;
         } else if (within.compareTo(longest) > 0) {
             throw new IllegalArgumentException(
-                    "The parameter waitTimeout is at most a third of the request timeout. waitTimeout="
+                    "The parameter waitTimeout must be at most a third of the request timeout. waitTimeout="
                             + within.toMillis() + "ms requestTimeout=" + timeout.toMillis() + "ms");
         }
         return new Confirmation(settings.replicas(), within);
@@ -119,7 +119,8 @@ final class RedisBackend implements StoreBackend {
         } catch (BackendUnavailableException e) {
             if (e.getCause() instanceof RedisErrorReplyException refusal) {
                 throw BackendUnavailableException.lasting(
-                        "This Redis has no WAIT for the parameter wait of the address. detail=" + refusal.said(), e);
+                        "Redis rejected the WAIT command, which the address parameter wait requires. detail="
+                                + refusal.said(), e);
             }
             throw e;
         }

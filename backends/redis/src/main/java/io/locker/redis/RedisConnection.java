@@ -79,12 +79,12 @@ final class RedisConnection implements AutoCloseable {
     Object await(PendingRedisRequest call, long deadline) throws BrokenConnectionException, RedisErrorReplyException {
         if (isBroken()) {
             // One that comes while the connection ends may be kept by Lettuce for a next one, which there is not.
-            call.completeExceptionally(new RedisException("The connection has ended."));
+            call.completeExceptionally(new RedisException("The connection is closed."));
         }
         if (!time.await(deadline, call)) {
             close();
             throw new BrokenConnectionException(
-                    DeliveryStatus.TIMED_OUT, new TimeoutException("No answer came in time."));
+                    DeliveryStatus.TIMED_OUT, new TimeoutException("No response arrived in time."));
         }
         Throwable failure = call.isCompletedExceptionally()
                 ? call.handle((done, failed) -> failed).join()
@@ -120,7 +120,7 @@ final class RedisConnection implements AutoCloseable {
         if (connection instanceof StatefulRedisPubSubConnection<byte[], byte[]> hearing) {
             return hearing;
         }
-        throw new IllegalStateException("This connection was not made to hear.");
+        throw new IllegalStateException("The connection is not a pub/sub connection.");
     }
 
     /** Closes the connection; what is under way on it fails. Does not wait for that. */

@@ -146,7 +146,8 @@ final class RedisConnector implements AutoCloseable {
             }
         } catch (IllegalArgumentException e) {
             throw BackendUnavailableException.lasting(
-                    "A file for TLS cannot be read. file=" + ownKeys + " detail=" + e.getMessage(), e);
+                    "The key store in javax.net.ssl.keyStore cannot be read. file="
+                            + ownKeys + " detail=" + e.getMessage(), e);
         }
         return options.build();
     }
@@ -221,7 +222,7 @@ final class RedisConnector implements AutoCloseable {
             var unused = opening.thenCompose(StatefulRedisConnection::closeAsync);
             throw new BrokenConnectionException(
                     DeliveryStatus.NOT_SENT,
-                    new TimeoutException("No connection was made within the request timeout."));
+                    new TimeoutException("No connection was established within the request timeout."));
         }
         Throwable failure = opening.handle((done, failed) -> failed).join();
         if (failure == null) {

@@ -35,7 +35,7 @@ final class RedisErrors {
     static final String TOO_MANY_CLIENTS = "ERR max number of clients";
 
     private static final Meaning ANYTHING_ELSE =
-            new Meaning(Verdict.UNCLEAR, "Redis refused a request for a reason that Locker does not know.");
+            new Meaning(Verdict.UNCLEAR, "Redis refused a request with an unexpected error.");
 
     private static final Map<String, Meaning> MEANINGS = meanings();
 
@@ -48,42 +48,43 @@ final class RedisErrors {
     private static Map<String, Meaning> meanings() {
         Map<String, Meaning> meanings = new LinkedHashMap<>();
         passing(meanings, "LOADING", "Redis is still loading its data.");
-        passing(meanings, "BUSY", "Redis is busy with a long script of somebody; SCRIPT KILL ends it.");
-        passing(meanings, "MASTERDOWN", "This Redis is a replica that has lost its primary.");
-        passing(meanings, "CLUSTERDOWN", "The cluster does not serve; look for nodes that are down.");
+        passing(meanings, "BUSY", "Redis is busy running a long script; use SCRIPT KILL to stop the script.");
+        passing(meanings, "MASTERDOWN", "The Redis server is a replica that has lost its primary.");
+        passing(meanings, "CLUSTERDOWN", "The Redis cluster is unavailable; check for nodes that are down.");
         passing(meanings, "TRYAGAIN", "The cluster is moving Locker's keys to another node.");
         passing(meanings, "ASK", "The cluster is moving Locker's keys to another node.");
         passing(
                 meanings,
                 "NOREPLICAS",
-                "Redis takes no writes while too few replicas are in step (min-replicas-to-write).");
+                "Redis refuses writes because too few replicas are in sync (min-replicas-to-write).");
         // Too many connections have no word of their own.
         passing(meanings, TOO_MANY_CLIENTS, "Redis has no connection left for this client; raise maxclients.");
-        elsewhere(meanings, "MOVED", "The cluster keeps Locker's keys on another node, which was not found.");
-        elsewhere(meanings, "READONLY", "This Redis is a replica, and no primary was found.");
+        elsewhere(meanings, "MOVED", "Locker's keys are on another cluster node, which could not be found.");
+        elsewhere(meanings, "READONLY", "The Redis server is a replica, and no primary was found.");
         refused(
                 meanings,
                 "OOM",
-                "Redis has reached maxmemory and takes no new locks; raise maxmemory or remove other keys.");
-        refused(meanings, "MISCONF", "Redis cannot save its data and therefore takes no writes; look at its log.");
+                "Redis has reached maxmemory and refuses new locks; raise maxmemory or remove other keys.");
+        refused(meanings, "MISCONF", "Redis cannot save its data and therefore refuses writes; check the Redis log.");
         refused(
                 meanings,
                 "NOAUTH",
-                "Redis asks for a password; put it into the address, as in redis://:PASSWORD@host.");
-        refused(meanings, "WRONGPASS", "Redis does not know this user, or the password is wrong.");
-        refused(meanings, "ERR DB index", "Redis has no database of this number; correct the path of the address.");
-        refused(meanings, "ERR AUTH <password> called without", "Redis has no password; take it out of the address.");
-        refused(meanings, "DENIED", "Redis takes no connections from other machines (protected-mode).");
+                "Redis requires a password; add it to the address, as in redis://:PASSWORD@host.");
+        refused(meanings, "WRONGPASS", "Authentication with Redis failed; check the user name and password.");
+        refused(meanings, "ERR DB index", "Redis has no database with this number; correct the path in the address.");
+        refused(meanings, "ERR AUTH <password> called without",
+                "Redis has no password configured; remove the password from the address.");
+        refused(meanings, "DENIED", "Redis refuses connections from other machines (protected-mode).");
         refused(
                 meanings,
                 "WRONGTYPE",
-                "A key of Locker's is in use by something else; choose another prefix in the address.");
+                "One of Locker's keys holds a value of an unexpected type; choose another prefix in the address.");
         meanings.put(
                 "NOPERM",
                 new Meaning(
                         Verdict.FORBIDDEN,
-                        "This user of Redis lacks a permission that Locker needs; the page on the redis: backend lists"
-                                + " them."));
+                        "This Redis user lacks a permission that Locker needs; docs/backends/redis.md lists the"
+                                + " required permissions."));
         return meanings;
     }
 
@@ -148,22 +149,22 @@ final class RedisErrors {
         Throwable root = root(why);
         if (root instanceof NotSslRecordException) {
             return unreachable(
-                    "Redis cannot be reached: the server answers without TLS; try redis:// or the port for TLS.",
+                    "Redis cannot be reached: the server responded without TLS; try redis:// or the server's TLS port.",
                     why,
                     address);
         }
         if (wasSilent && tls) {
             return unreachable(
-                    "Redis cannot be reached: the server accepts the connection and does not answer the TLS"
-                            + " handshake; if it has no TLS, try redis://.",
+                    "Redis cannot be reached: the server accepted the connection but did not respond to the TLS"
+                            + " handshake; if it does not use TLS, try redis://.",
                     why,
                     address);
         }
         boolean timedOut = root instanceof TimeoutException || root instanceof RedisCommandTimeoutException;
         if (wasSilent && !timedOut) {
             return unreachable(
-                    "Redis cannot be reached: the server accepts the connection and closes it without an"
-                            + " answer; if it asks for TLS, try rediss://.",
+                    "Redis cannot be reached: the server accepted the connection but closed it without a response; if"
+                            + " the server requires TLS, try rediss://.",
                     why,
                     address);
         }

@@ -79,7 +79,7 @@ final class RedisExaminer {
                 "The primary accepts the login. server=" + primary.server().node());
         if (fact("redis_version").isEmpty()) {
             List.of(Check.VERSION, Check.DURABILITY, Check.REPLICATION, Check.CAPACITY)
-                    .forEach(check -> checkup.notChecked(check, "Redis does not answer INFO for this user."));
+                    .forEach(check -> checkup.notChecked(check, "Redis does not allow this user to run INFO."));
         } else {
             boolean isValkey = !fact("valkey_version").isEmpty();
             checkup.version(isValkey ? "Valkey" : "Redis", fact(isValkey ? "valkey_version" : "redis_version"), "");
@@ -102,7 +102,8 @@ final class RedisExaminer {
         if (fact("aof_enabled").equals("0")) {
             checkup.finding(
                     Check.DURABILITY,
-                    "Redis keeps no log, so a restart forgets grants, and a lock can have two holders. appendonly=no",
+                    "Redis has no append-only file, so a restart loses grants, and a lock can have two holders."
+                            + " appendonly=no",
                     Guarantee.DURABLE,
                     DURABLE_SETTINGS);
             return;
@@ -113,13 +114,14 @@ final class RedisExaminer {
         if (sync.isEmpty() || skips.isEmpty() || !primary.server().writesLog()) {
             checkup.notChecked(
                     Check.DURABILITY,
-                    "Redis does not reveal whether it waits for the disk; that needs CONFIG GET and INFO persistence.");
+                    "Redis does not report whether it syncs writes to disk; this check requires CONFIG GET and INFO"
+                            + " persistence.");
         } else if (sync.equals("always") && skips.equals("no")) {
-            checkup.sound(Check.DURABILITY, "Redis writes each grant to disk before it answers.");
+            checkup.sound(Check.DURABILITY, "Redis writes each grant to disk before it responds.");
         } else {
             checkup.finding(
                     Check.DURABILITY,
-                    "Redis answers before a grant is on disk, so a power cut can undo it." + fields,
+                    "Redis responds before a grant is on disk, so a power failure can undo the grant." + fields,
                     Guarantee.DURABLE,
                     DURABLE_SETTINGS);
         }
@@ -129,7 +131,7 @@ final class RedisExaminer {
         long replicas = number("connected_slaves");
         String fields = " replicas=" + replicas + " wait=" + settings.replicas();
         if (replicas < 0) {
-            checkup.notChecked(Check.REPLICATION, "Redis does not reveal its replicas.");
+            checkup.notChecked(Check.REPLICATION, "Redis does not report its replicas.");
         } else if (settings.replicas() < replicas) {
             checkup.finding(
                     Check.REPLICATION,
@@ -154,14 +156,14 @@ final class RedisExaminer {
         long limit = number("maxmemory");
         String fields = " maxmemory-policy=" + policy + " maxmemory=" + fact("maxmemory");
         if (policy.isEmpty()) {
-            checkup.notChecked(Check.CAPACITY, "Redis does not reveal its eviction policy.");
+            checkup.notChecked(Check.CAPACITY, "Redis does not report its eviction policy.");
         } else if (!policy.equals("noeviction")) {
             checkup.finding(
                     Check.CAPACITY,
                     "Redis evicts keys at its memory limit, and an evicted lock can get a second holder." + fields,
                     Guarantee.LINEARIZABLE,
-                    "Set maxmemory-policy noeviction. If a hosted service fixes the policy, add allowEviction=true to"
-                            + " the address, and protect the resource with a guard.");
+                    "Set maxmemory-policy noeviction. If a hosted service does not allow that, add allowEviction=true"
+                            + " to the address, and protect the resource with a guard.");
         } else if (limit > 0 && number("used_memory") * 100 >= limit * FULL_PERCENT) {
             checkup.finding(
                     Check.CAPACITY,
@@ -170,13 +172,13 @@ final class RedisExaminer {
                     Guarantee.PROGRESS,
                     "Raise maxmemory, or delete other data.");
         } else {
-            checkup.sound(Check.CAPACITY, "Redis evicts no keys." + fields);
+            checkup.sound(Check.CAPACITY, "Redis does not evict keys." + fields);
         }
     }
 
     private void examineClock() {
         if (askIfAllowed(new RedisRequest("TIME")).isEmpty()) {
-            checkup.notChecked(Check.CLOCK, "Redis does not answer TIME for this user.");
+            checkup.notChecked(Check.CLOCK, "Redis does not allow this user to run TIME.");
         } else {
             checkup.clock(this::serverTime, Guarantee.TOKENS_INCREASE);
         }
@@ -216,8 +218,8 @@ final class RedisExaminer {
                     Check.WAKE_UPS,
                     "A published message did not reach its subscriber. detail=" + failure,
                     Guarantee.PROMPT_WAKE_UP,
-                    "Let this user publish and subscribe on " + keys.channels() + "*, and use no proxy without"
-                            + " pub/sub.");
+                    "Let this user publish and subscribe on " + keys.channels() +
+                            "*, and make sure that any proxy supports pub/sub.");
         }
     }
 

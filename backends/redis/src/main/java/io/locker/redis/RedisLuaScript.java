@@ -60,7 +60,7 @@ final class RedisLuaScript {
     private static String resource(String name) {
         try (InputStream script = RedisLuaScript.class.getResourceAsStream(name)) {
             if (script == null) {
-                throw new IllegalStateException("A script is missing beside the classes. script=" + name);
+                throw new IllegalStateException("A script is missing from the class path. script=" + name);
             }
             return new String(script.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -186,9 +186,9 @@ final class RedisPrimaryConnection implements AutoCloseable {
         if (effect == Repeatability.ONCE && fault.kind() != DeliveryStatus.NOT_SENT) {
             return new OutcomeUnknownException(
                     fault.kind() == DeliveryStatus.TIMED_OUT
-                            ? "Redis did not answer in time. address="
+                            ? "Redis did not respond in time. address="
                                     + found.server().node()
-                            : "The connection to Redis was lost before the answer came. address="
+                            : "The connection to Redis was lost before the response arrived. address="
                                     + found.server().node() + " detail=" + fault.getCause(),
                     fault);
         }
@@ -276,7 +276,8 @@ final class RedisPrimaryConnection implements AutoCloseable {
     }
 
     private static BackendUnavailableException stillConnecting() {
-        return new BackendUnavailableException("Redis cannot be reached. detail=another thread is still trying", null);
+        return new BackendUnavailableException(
+                "Redis cannot be reached. detail=another thread is still trying to connect", null);
     }
 
     private static BackendUnavailableException closed() {

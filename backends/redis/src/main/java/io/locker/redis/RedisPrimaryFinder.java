@@ -19,7 +19,8 @@ final class RedisPrimaryFinder {
     /** What a node of a cluster says of a key that it has given to the node to which it moves the slot. */
     static final String ASK = "ASK";
 
-    private static final String IS_REPLICA = "This Redis is a replica; the address must lead to the primary. address=";
+    private static final String IS_REPLICA =
+            "The Redis server is a replica; the address must point to the primary. address=";
 
     private final HostRotation<HostPort> hosts;
     private final RedisAddress location;
@@ -111,7 +112,8 @@ final class RedisPrimaryFinder {
                 return pointedTo(sentinel, text(address.get(0)), text(address.get(1)));
             }
             throw BackendUnavailableException.lasting(
-                    "The Sentinel does not watch a primary of this name. sentinel=" + sentinel + " primary=" + primary,
+                    "The Sentinel does not monitor a primary with this name. sentinel="
+                            + sentinel + " primary=" + primary,
                     null);
         } catch (BrokenConnectionException e) {
             throw RedisErrors.unreachable(e, sentinel);
@@ -151,7 +153,8 @@ final class RedisPrimaryFinder {
             }
         }
         throw new BackendUnavailableException(
-                "The nodes of the cluster point at each other; they do not agree yet. nodes=" + seen, null);
+                "The cluster nodes redirect to each other because they do not yet agree on the slot's owner. nodes="
+                        + seen, null);
     }
 
     /** Only {@code INFO} reveals the eviction policy, so a client that allows eviction can do without it. */
@@ -252,7 +255,8 @@ final class RedisPrimaryFinder {
         String name = host.contains(":") ? "[" + host + "]" : host;
         return HostPort.parse(name + ":" + port, 0)
                 .orElseThrow(() -> new BackendUnavailableException(
-                        "A server of Redis points at an address that is none; look at what its nodes announce. address="
+                        "A Redis server redirected the client to an invalid address; check the addresses that the nodes"
+                                + " announce. address="
                                 + by + " points at=" + name + ":" + port,
                         null));
     }

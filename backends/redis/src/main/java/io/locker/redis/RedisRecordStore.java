@@ -259,7 +259,9 @@ final class RedisRecordStore {
     }
 
     private static LockException tooFew(boolean changed, FoundPrimary found) {
-        String message = "Too few replicas of Redis confirmed in time (the parameter wait of the address). address="
+        String message =
+                "Too few Redis replicas acknowledged in time; check the replicas and the address parameter wait."
+                        + " address="
                 + found.server().node();
         return changed ? new OutcomeUnknownException(message, null) : new BackendUnavailableException(message, null);
     }

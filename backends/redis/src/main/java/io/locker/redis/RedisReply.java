@@ -55,6 +55,6 @@ record RedisReply(@Nullable Object said) {
     }
 
     private IllegalStateException unexpected() {
-        return new IllegalStateException("Redis gave an answer of another shape. answer=" + said);
+        return new IllegalStateException("Redis returned an unexpected response. answer=" + said);
     }
 }

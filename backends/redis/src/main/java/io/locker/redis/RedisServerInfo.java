@@ -55,10 +55,10 @@ record RedisServerInfo(HostPort node, Map<String, String> facts) {
         String policy = fact("maxmemory_policy");
         if (!allowed && !policy.equals("noeviction")) {
             throw BackendUnavailableException.lasting(
-                    "Redis may throw away locks when its memory is full: set maxmemory-policy to noeviction, or add"
-                            + " allowEviction=true to the address to live with it, as where a managed service"
-                            + " fixes the policy. address=" + node
-                            + " maxmemory-policy=" + (policy.isEmpty() ? "not told" : policy),
+                    "Redis may evict locks when its memory is full; set maxmemory-policy to noeviction or, if the"
+                            + " policy cannot be changed, add allowEviction=true to the address to accept the risk."
+                            + " address=" + node
+                            + " maxmemory-policy=" + (policy.isEmpty() ? "unknown" : policy),
                     null);
         }
     }

@@ -69,7 +69,7 @@ final class RedisSessionStore implements StoreSessions {
         RedisReply said = link.run(
                 Repeatability.ONCE, (found, deadline) -> RedisLuaScript.OPEN.run(found.wire(), key, life, deadline));
         if (said.isNumber(0)) {
-            throw new IllegalArgumentException("An id of a session is used once. session=" + session.id());
+            throw new IllegalArgumentException("A session id must not be reused. session=" + session.id());
         }
         own.put(session.id(), timeToLive);
     }

@@ -125,7 +125,8 @@ final class RedisWakeUps implements AutoCloseable {
         if (!time.await(deadline, subscriber.open) || subscriber.open.isCompletedExceptionally()) {
             subscribers.remove(session, subscriber);
             throw new BackendUnavailableException(
-                    "No wake-ups can be heard from Redis. session=" + session + " detail=" + subscriber.failure(),
+                    "Could not subscribe to wake-ups from Redis. session="
+                            + session + " detail=" + subscriber.failure(),
                     subscriber.failure());
         }
     }

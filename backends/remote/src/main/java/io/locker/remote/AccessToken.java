@@ -45,7 +45,8 @@ final class AccessToken {
         try {
             String read = Files.readString(file).strip();
             if (!FORM.matcher(read).matches()) {
-                throw BackendUnavailableException.lasting("There is no token in the file. file=" + file, null);
+                throw BackendUnavailableException.lasting(
+                        "The file does not contain a valid token. file=" + file, null);
             }
             return read;
         } catch (IOException e) {

@@ -150,7 +150,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         }
         if (tooMuch) {
             end(new BackendUnavailableException(
-                    "Locker's server does not read this client's requests. address=" + node + " limit="
+                    "Locker's server is not reading this client's requests. address=" + node + " limit="
                             + OutgoingCallQueue.MOST_BYTES,
                     null));
         } else if (first) {
@@ -339,7 +339,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         }
         if (dead) {
             end(new BackendUnavailableException(
-                    "Locker's server does not respond. address=" + node + " silentFor=" + (now - heardAt) / 1_000_000
+                    "Locker's server is not responding. address=" + node + " silentFor=" + (now - heardAt) / 1_000_000
                             + "ms",
                     null));
         }

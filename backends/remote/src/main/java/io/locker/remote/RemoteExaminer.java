@@ -28,7 +28,8 @@ final class RemoteExaminer {
                 examineMembers(health, checkup);
                 responding(health.nodes().stream().filter(node -> node.role() == Role.SERVES))
                         .forEach(leader -> checkup.version("Locker", cluster.version(leader), ""));
-                checkup.sound(Check.DURABILITY, "A lock server always waits for the disks of a majority.");
+                checkup.sound(Check.DURABILITY,
+                        "A lock server always syncs each write to disk on a majority of the nodes.");
             }
         } catch (NotPermittedException e) {
             List.of(Check.VERSION, Check.DURABILITY, Check.REPLICATION)
@@ -66,19 +67,21 @@ final class RemoteExaminer {
         if (!health.serves() || !failed.isEmpty()) {
             checkup.finding(
                     Check.REPLICATION,
-                    "Not all members serve or follow, as seen from this machine. members=" + failed,
+                    "Some members are neither serving nor following the leader, as seen from this machine. members="
+                            + failed,
                     Guarantee.PROGRESS,
                     "Start or replace these nodes; locker cluster status shows the details.");
         } else if (members == 2) {
             checkup.finding(
                     Check.REPLICATION,
-                    "A cluster of two members stops when either fails.",
+                    "A cluster of two members becomes unavailable if either member fails.",
                     Guarantee.PROGRESS,
                     "Add a third node with locker cluster add.");
         } else {
             checkup.sound(
                     Check.REPLICATION,
-                    "All members serve or follow. members=" + members + " failuresTolerated=" + (members - 1) / 2);
+                    "All members are serving or following the leader. members="
+                            + members + " failuresTolerated=" + (members - 1) / 2);
         }
     }
 }

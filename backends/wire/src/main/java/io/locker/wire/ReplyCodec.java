@@ -176,7 +176,7 @@ final class ReplyCodec {
             case NOT_YOURS -> Refusal.NOT_YOURS;
             case UNSPECIFIED, UNRECOGNIZED ->
                 throw new IllegalArgumentException(
-                        "The call was refused for a reason that this version does not know.");
+                        "The call was refused for a reason that this version does not recognize.");
         };
     }
 }

@@ -46,7 +46,8 @@ record LockZnode(String marker, int version, long lastZxid, LockRecord record) {
         }
         if (stat.getMzxid() >= ZXID_LIMIT) {
             throw BackendUnavailableException.lasting(
-                    "The epoch of this ensemble is too great for a token; use another one. zxid=" + stat.getMzxid(),
+                    "The ensemble's epoch is too large for a fencing token; use another ensemble. zxid="
+                            + stat.getMzxid(),
                     null);
         }
         long now = Math.max(nowMillis, stat.getMtime()) * 1000;

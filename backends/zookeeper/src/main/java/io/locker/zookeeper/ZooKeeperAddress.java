@@ -84,8 +84,10 @@ record ZooKeeperAddress(
 
     static String checkRoot(String root) {
         if (!ROOT.matcher(root).matches() || (root + "/").startsWith("/zookeeper/")) {
-            throw new IllegalArgumentException("A root is a path outside of /zookeeper, such as /apps/locker: up to 8"
-                    + " parts, each with up to 64 of the characters A-Z a-z 0-9 _ . - and no dot in front. root="
+            throw new IllegalArgumentException(
+                    "The root must be a path outside /zookeeper, such as /apps/locker, with at most 8 segments; each"
+                            + " segment must have 1 to 64 of the characters A-Z a-z 0-9 _ . - and must not start with a"
+                            + " dot. root="
                     + root);
         }
         return root;
@@ -95,7 +97,7 @@ record ZooKeeperAddress(
         String sasl = uri.parameters().get("sasl");
         String acl = uri.parameters().getOrDefault("acl", digest == null && sasl == null ? "open" : "creator");
         if (!acl.equals("open") && !acl.equals("creator")) {
-            throw new IllegalArgumentException("The parameter acl is creator or open. acl=" + acl);
+            throw new IllegalArgumentException("The parameter acl must be creator or open. acl=" + acl);
         }
         return new Login(digest, sasl, acl.equals("creator"));
     }
@@ -105,7 +107,8 @@ record ZooKeeperAddress(
         Path keyStore = uri.file("keyStore").orElse(null);
         boolean hasCert = uri.file("cert").isPresent();
         if (keyStore != null && options == null) {
-            throw new IllegalArgumentException("The parameter keyStore needs TLS; write zookeepers://. address=" + uri);
+            throw new IllegalArgumentException(
+                    "The parameter keyStore requires TLS; use zookeepers://. address=" + uri);
         }
         if (keyStore != null && hasCert) {
             throw new IllegalArgumentException("The address must not have both keyStore and cert. address=" + uri);

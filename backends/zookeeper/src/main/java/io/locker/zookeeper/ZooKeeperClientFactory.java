@@ -40,7 +40,7 @@ final class ZooKeeperClientFactory {
         } catch (IOException e) {
             keyStore.delete();
             throw new BackendUnavailableException(
-                    "The client of ZooKeeper does not start. address=" + address + " detail=" + e.getMessage(), e);
+                    "The ZooKeeper client failed to start. address=" + address + " detail=" + e.getMessage(), e);
         }
     }
 

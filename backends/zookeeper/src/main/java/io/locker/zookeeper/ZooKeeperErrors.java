@@ -33,12 +33,15 @@ final class ZooKeeperErrors {
         String fields = " address=" + address + " code=" + code;
         String lasting = switch (code) {
             case NOAUTH -> "ZooKeeper denies access; check the user, the password and the ACL of the root.";
-            case AUTHFAILED -> "The login to ZooKeeper failed; check the JAAS section that sasl names.";
-            case SESSIONCLOSEDREQUIRESASLAUTH -> "ZooKeeper asks for a login; set the parameter sasl.";
-            case INVALIDACL -> "ZooKeeper knows no identity of this client; log in, or set acl=open.";
+            case AUTHFAILED -> "The login to ZooKeeper failed; check the JAAS section named by the parameter sasl.";
+            case SESSIONCLOSEDREQUIRESASLAUTH -> "ZooKeeper requires SASL authentication; set the parameter sasl.";
+            case INVALIDACL -> "The client is not authenticated with ZooKeeper; provide credentials, or set acl=open.";
             case QUOTAEXCEEDED -> "The root has reached its quota in ZooKeeper; raise the quota.";
-            case UNIMPLEMENTED -> "This ZooKeeper lacks an operation; Locker needs version 3.6 or later.";
-            case EPHEMERALONLOCALSESSION -> "ZooKeeper has local sessions; set localSessionsUpgradingEnabled.";
+            case UNIMPLEMENTED ->
+                    "The ZooKeeper server does not support a required operation; Locker requires version 3.6 or later.";
+            case EPHEMERALONLOCALSESSION ->
+                    "ZooKeeper cannot create ephemeral znodes in a local session; set"
+                            + " localSessionsUpgradingEnabled=true on the servers.";
             default -> null;
         };
         if (lasting != null) {
@@ -50,7 +53,7 @@ final class ZooKeeperErrors {
             return new BackendUnavailableException(
                     "Locker's znodes were deleted; the next request creates them again." + fields, null);
         }
-        String passing = isUnanswered(code) ? "ZooKeeper did not answer in time." : "ZooKeeper refused a request.";
+        String passing = isUnanswered(code) ? "ZooKeeper did not respond in time." : "ZooKeeper refused a request.";
         return new BackendUnavailableException(passing + fields, null);
     }
 
@@ -58,12 +61,13 @@ final class ZooKeeperErrors {
     static BackendUnavailableException unreachable(ZooKeeperAddress address) {
         String sentence = address.tls() == null
                 ? "ZooKeeper cannot be reached, or has no leader."
-                : "ZooKeeper cannot be reached, has no leader, or a certificate is not accepted.";
+                : "ZooKeeper cannot be reached or has no leader, or a certificate was rejected.";
         return new BackendUnavailableException(sentence + " address=" + address, null);
     }
 
     static BackendUnavailableException foreignZnode(String path) {
         return BackendUnavailableException.lasting(
-                "A znode below the root is not Locker's; delete it, or choose another root. path=" + path, null);
+                "A znode below the root was not created by Locker; delete it, or choose another root. path="
+                        + path, null);
     }
 }

@@ -43,10 +43,11 @@ final class ZooKeeperExaminer {
             List<OpResult> found = connection.read(List.of(Op.getData(layout.clock())), connection.deadline());
             checkup.sound(Check.CONNECTION, "A server accepts the login.");
             checkup.notChecked(
-                    Check.DURABILITY, "ZooKeeper waits for the disk unless forceSync=no, which a client cannot see.");
+                    Check.DURABILITY,
+                            "ZooKeeper syncs writes to disk unless forceSync=no, which a client cannot detect.");
             if (found.get(0) instanceof OpResult.ErrorResult) {
                 checkup.reportNotSetUp();
-                checkup.notChecked(Check.CLOCK, "Reading the leader's clock needs Locker's znodes.");
+                checkup.notChecked(Check.CLOCK, "The leader's clock cannot be read until Locker's znodes exist.");
             } else {
                 checkup.clock(() -> leaderTime(connection, layout), Guarantee.LINEARIZABLE);
             }
@@ -74,14 +75,15 @@ final class ZooKeeperExaminer {
             reportDown(server, status.strip(), checkup);
         } else {
             List.of(Check.VERSION, Check.REPLICATION)
-                    .forEach(check -> checkup.notChecked(check, "The server does not answer srvr. server=" + server));
+                    .forEach(check -> checkup.notChecked(check,
+                            "The server did not return its status for the srvr command. server=" + server));
         }
     }
 
     private static void reportDown(HostPort server, String detail, Checkup checkup) {
         checkup.finding(
                 Check.REPLICATION,
-                "A server of the address does not serve. server=" + server + " detail=" + detail,
+                "A server in the address is not serving requests. server=" + server + " detail=" + detail,
                 Guarantee.PROGRESS,
                 "Start the server, or remove it from the address.");
     }

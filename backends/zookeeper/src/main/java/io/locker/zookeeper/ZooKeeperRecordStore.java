@@ -180,7 +180,7 @@ final class ZooKeeperRecordStore {
             return reading.get();
         } catch (BackendUnavailableException e) {
             throw new OutcomeUnknownException(
-                    "ZooKeeper made a write, but its result could not be read. detail=" + e.getMessage(), e);
+                    "ZooKeeper applied a write, but its result could not be read. detail=" + e.getMessage(), e);
         }
     }
 }

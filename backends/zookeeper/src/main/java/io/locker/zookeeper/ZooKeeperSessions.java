@@ -67,7 +67,7 @@ final class ZooKeeperSessions implements StoreSessions {
                 return transactions
                         .commit(List.of(layout.create(path, data, CreateMode.PERSISTENT)), deadline)
                         .orElseThrow(() -> new BackendUnavailableException(
-                                "The znode of a new session exists already, or its parent is gone. path=" + path,
+                                "The znode of a new session already exists, or its parent is missing. path=" + path,
                                 null));
             });
             heartbeats.put(session.id(), Op.setData(path, data.getBytes(UTF_8), ANY_VERSION));

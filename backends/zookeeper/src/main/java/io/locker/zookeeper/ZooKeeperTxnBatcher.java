@@ -99,7 +99,7 @@ final class ZooKeeperTxnBatcher {
         Reply reply = connection.send(deadline, submission(ops, reads));
         if (ZooKeeperErrors.isUnanswered(reply.code())) {
             throw new OutcomeUnknownException(
-                    "ZooKeeper did not answer a write, which may have been made. address=" + connection.address()
+                    "ZooKeeper did not respond to a write, which may have been applied. address=" + connection.address()
                             + " code=" + reply.code(),
                     null);
         }

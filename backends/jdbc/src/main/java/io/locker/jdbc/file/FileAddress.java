@@ -66,8 +66,8 @@ record FileAddress(Path directory, Duration lookAgain) {
         }
         if (UNREAD.matcher(path).find()) {
             throw new IllegalArgumentException(
-                    "An address expands only a leading ~/ or $HOME/; write the full path, or %7E, %24 and %60 for the"
-                            + " literal characters. address=" + uri);
+                    "Only a leading ~/ or $HOME/ is expanded in an address; use the full path, or %7E, %24 and %60 for"
+                            + " the literal characters. address=" + uri);
         }
         try {
             return user.read(path, text -> decode(text, uri)).toAbsolutePath().normalize();

@@ -19,8 +19,8 @@ final class FileErrors {
     /** By the primary code, the lowest byte of what SQLite answers. */
     private static final Map<Integer, String> SENTENCES = Map.of(
             SQLiteErrorCode.SQLITE_BUSY.code,
-            "Another process kept the database file locked for the whole request timeout; look for a stopped or hung"
-                    + " process, and end it.",
+            "Another process kept the database file locked for the whole request timeout; check for a stopped or hung"
+                    + " process and terminate it.",
             SQLiteErrorCode.SQLITE_READONLY.code,
             "The database file cannot be written; this user needs write permission for the directory and every file"
                     + " in it.",
@@ -30,7 +30,7 @@ final class FileErrors {
             SQLiteErrorCode.SQLITE_PERM.code,
             "Access to the database file is denied; grant this user read and write permission for it.",
             SQLiteErrorCode.SQLITE_FULL.code,
-            "The disk of the database file is full; free some space and try again.",
+            "The disk that contains the database file is full; free some space and try again.",
             SQLiteErrorCode.SQLITE_CORRUPT.code,
             "The database file is damaged; stop its clients and move the directory away, and Locker will create a new"
                     + " one.",

@@ -48,14 +48,16 @@ final class FileExaminer {
         } else if (IN_MEMORY.matcher(type).matches()) {
             checkup.finding(
                     Check.DURABILITY,
-                    "A restart of the machine empties this file system, with attached values and job history." + field,
+                    "This file system is erased when the machine restarts, so attached values and job history will be"
+                            + " lost." + field,
                     Guarantee.DURABLE,
                     "Use a directory on a local disk.");
         } else if (LOCAL.matcher(type).matches()) {
             checkup.sound(Check.DURABILITY, "The directory is on a local file system." + field);
         } else {
             checkup.notChecked(
-                    Check.DURABILITY, "Locker cannot tell whether this file system is local and persistent." + field);
+                    Check.DURABILITY,
+                            "Locker cannot determine whether this file system is local and persistent." + field);
         }
     }
 }

@@ -96,7 +96,7 @@ final class FileSessionStore implements StoreSessions {
     }
 
     private static IllegalArgumentException usedTwice(NewSession session) {
-        return new IllegalArgumentException("The id of a session must be new. session=" + session.id());
+        return new IllegalArgumentException("A session id must not be reused. session=" + session.id());
     }
 
     @Override

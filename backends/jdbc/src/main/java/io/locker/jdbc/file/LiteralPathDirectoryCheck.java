@@ -41,8 +41,9 @@ final class LiteralPathDirectoryCheck {
                     && !literal.toAbsolutePath().normalize().equals(location.directory())
                     && Files.exists(literal.resolve("locker.db"))) {
                 throw new IllegalArgumentException(
-                        "A directory named after the unexpanded address contains locks, but the address now leads"
-                                + " elsewhere; stop its clients, then move or remove it. directory=file:"
+                        "A directory named after the unexpanded address contains locks, but the address now resolves to"
+                                + " a different directory; stop the old directory's clients, then move or remove it."
+                                + " directory=file:"
                                 + encoded(literal.toAbsolutePath()) + " leadsTo=" + location.directory());
             }
         }

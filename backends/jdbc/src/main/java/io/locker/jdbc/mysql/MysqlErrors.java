@@ -33,10 +33,10 @@ final class MysqlErrors {
     private static final Map<Integer, String> SENTENCES = Map.ofEntries(
             Map.entry(1040, "The MySQL server has no connection left for this client; raise max_connections."),
             Map.entry(1049, "The database does not exist on the MySQL server; create it, or name another one."),
-            Map.entry(DUPLICATE_KEY, "The row exists already."),
+            Map.entry(DUPLICATE_KEY, "The row already exists."),
             Map.entry(1114, "The disk of the MySQL server is full; free some space and try again."),
-            Map.entry(1205, "Another transaction blocked the request until its timeout; look for one that hangs."),
-            Map.entry(DEADLOCK, "The request conflicted with other transactions until its timeout."),
+            Map.entry(1205, "The request timed out waiting for another transaction; check for a hung transaction."),
+            Map.entry(DEADLOCK, "The request timed out after repeated conflicts with other transactions."),
             Map.entry(IN_TRANSACTION, "The connection has an open transaction; give Locker a DataSource of its own."),
             Map.entry(1665, "Locker cannot write with binlog_format=STATEMENT; set it to ROW or MIXED."));
 
@@ -63,13 +63,13 @@ final class MysqlErrors {
                 + String.valueOf(e.getMessage()).replace('\n', ' ');
         if (changes && !isUndone(e)) {
             return new OutcomeUnknownException(
-                    "The MySQL server did not confirm the request, so the change may have been applied or may still"
-                            + " be." + fields,
+                    "The MySQL server did not confirm the request, so the change may have been applied or may be"
+                            + " applied later." + fields,
                     e);
         }
         if (DENIED.contains(code)) {
             return new NotPermittedException(
-                    "The MySQL server refuses this user; check the user, the password and the grants." + fields, e);
+                    "The MySQL server denied access; check the user, the password and the grants." + fields, e);
         }
         boolean lasting = LASTING.contains(code)
                 || has(e, CertificateException.class)
@@ -81,16 +81,16 @@ final class MysqlErrors {
 
     private static String sentence(SQLException e) {
         if (isReadOnly(e)) {
-            return "The MySQL server is a replica or was set to read only; name the primary, or all servers.";
+            return "The MySQL server is a replica or is read-only; specify the primary or all servers in the address.";
         }
         if (MISSING.contains(e.getErrorCode())) {
-            return "A table or procedure of Locker is missing; run the script of the command locker schema.";
+            return "One of Locker's tables or procedures is missing; run the script that locker schema prints.";
         }
         if (has(e, UnknownHostException.class)) {
-            return "The host of the MySQL server is not known.";
+            return "The host name of the MySQL server cannot be resolved.";
         }
         if (has(e, ConnectException.class)) {
-            return "No MySQL server accepts connections there; check the host and port, and that it runs.";
+            return "Could not connect to the MySQL server; check the host and port, and that the server is running.";
         }
         return isSilence(e)
                 ? "The MySQL server did not respond in time."

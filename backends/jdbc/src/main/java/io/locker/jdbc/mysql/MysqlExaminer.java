@@ -105,13 +105,13 @@ final class MysqlExaminer {
         String sync = hasBinaryLog() ? variable("sync_binlog") : "1";
         String fields = " innodb_flush_log_at_trx_commit=" + flush + (hasBinaryLog() ? " sync_binlog=" + sync : "");
         if (flush.isEmpty() || sync.isEmpty()) {
-            checkup.notChecked(Check.DURABILITY, "The server does not reveal whether it waits for the disk.");
+            checkup.notChecked(Check.DURABILITY, "The server does not report whether it syncs commits to disk.");
         } else if (List.of("1", "3").contains(flush) && sync.equals("1")) {
-            checkup.sound(Check.DURABILITY, "The server writes each commit to disk before it answers." + fields);
+            checkup.sound(Check.DURABILITY, "The server writes each commit to disk before it responds." + fields);
         } else {
             checkup.finding(
                     Check.DURABILITY,
-                    "The server answers before a grant is on disk, so a power cut can undo it." + fields,
+                    "The server responds before a grant is on disk, so a power failure can undo the grant." + fields,
                     Guarantee.DURABLE,
                     "Set innodb_flush_log_at_trx_commit=1, and sync_binlog=1 if there is a binary log.");
         }
@@ -119,7 +119,7 @@ final class MysqlExaminer {
 
     private void examineReplication(String listReplicas) {
         if (variable("log_bin").equals("OFF")) {
-            checkup.sound(Check.REPLICATION, "The server has no binary log, and so no replica.");
+            checkup.sound(Check.REPLICATION, "The server has no binary log and therefore no replicas.");
         } else if (variable("binlog_format").equals("STATEMENT")) {
             checkup.finding(
                     Check.REPLICATION,
@@ -130,7 +130,8 @@ final class MysqlExaminer {
                 && variable("group_replication_consistency").equals("EVENTUAL")) {
             checkup.finding(
                     Check.REPLICATION,
-                    "A new primary answers before it has applied all grants. group_replication_consistency=EVENTUAL",
+                    "A new primary serves requests before it has applied all grants."
+                            + " group_replication_consistency=EVENTUAL",
                     Guarantee.LINEARIZABLE,
                     "Set group_replication_consistency=BEFORE_ON_PRIMARY_FAILOVER.");
         } else {
@@ -153,7 +154,7 @@ final class MysqlExaminer {
         } else {
             checkup.finding(
                     Check.REPLICATION,
-                    "A replica can lack the last grants, so a failover can give a lock two holders. replicas="
+                    "A replica can miss the latest grants, so a failover can give a lock two holders. replicas="
                             + replicas,
                     Guarantee.LINEARIZABLE,
                     "Protect the resource with a guard. Semi-synchronous replication helps only until it times out.");

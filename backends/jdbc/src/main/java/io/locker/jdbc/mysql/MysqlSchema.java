@@ -115,7 +115,7 @@ final class MysqlSchema {
             if (warnings.tryAcquire(System.nanoTime())) {
                 LOG.log(
                         Level.WARNING,
-                        "Locker's tables or procedures are gone; installing them. detail=" + e.getCause());
+                        "Locker's tables or procedures are missing; reinstalling them. detail=" + e.getCause());
             }
             boolean unusedExceptForVersionCheck = isInstalled();
             install();
@@ -149,7 +149,7 @@ final class MysqlSchema {
             } catch (NotPermittedException e) {
                 throw new NotPermittedException(
                         "Locker's tables or procedures are missing, and this user may not create them; have an"
-                                + " administrator run the script of locker schema --mysql, or of MysqlOptions.script()."
+                                + " administrator run the script from locker schema --mysql or MysqlOptions.script()."
                                 + " prefix=" + prefix + " detail=" + e.getCause(),
                         e);
             } catch (BackendUnavailableException e) {

@@ -41,7 +41,7 @@ final class MysqlSessionStore implements StoreSessions {
             schema.repairing(() -> sender.change(Purpose.SESSION, open, row -> true));
         } catch (LockException e) {
             if (MysqlErrors.code(e) == MysqlErrors.DUPLICATE_KEY) {
-                throw new IllegalArgumentException("The id of a session must be new. session=" + session.id(), e);
+                throw new IllegalArgumentException("A session id must not be reused. session=" + session.id(), e);
             }
             throw e;
         }

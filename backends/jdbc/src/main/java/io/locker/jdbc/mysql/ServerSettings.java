@@ -42,7 +42,7 @@ final class ServerSettings {
                     MysqlErrors.UNSUPPORTED);
         }
         if (isOn("read_only") || isOn("innodb_read_only")) {
-            throw new SQLException("The server is read only.", "HY000", MysqlErrors.READ_ONLY);
+            throw new SQLException("The server is read-only.", "HY000", MysqlErrors.READ_ONLY);
         }
     }
 

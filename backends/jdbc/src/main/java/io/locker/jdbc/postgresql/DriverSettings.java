@@ -69,7 +69,7 @@ final class DriverSettings {
         String driverName = LIBPQ_NAMES.getOrDefault(name, name);
         if (PGProperty.forName(driverName) == null) {
             throw new IllegalArgumentException(
-                    "The address has a parameter that neither this backend nor pgjdbc knows. "
+                    "The address has a parameter that neither this backend nor pgjdbc supports. "
                             + uri.describeUnknown(name, handled));
         }
         settings.put(driverName, value);

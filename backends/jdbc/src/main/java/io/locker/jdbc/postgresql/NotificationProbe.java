@@ -112,7 +112,7 @@ final class NotificationProbe {
         try (Statement statement = connection.createStatement();
                 ResultSet result = statement.execute(PROCESS + more) ? statement.getResultSet() : null) {
             if (result == null || !result.next()) {
-                throw new SQLException("The server did not tell its process.");
+                throw new SQLException("The server did not return its process id.");
             }
             return result.getInt(1);
         }

@@ -50,7 +50,7 @@ final class PostgresEpoch {
             try {
                 raiseAbove(floor);
             } catch (LockException e) {
-                LOG.log(Level.DEBUG, "Could not raise the epoch; the next write or session tries again.", e);
+                LOG.log(Level.DEBUG, "Could not raise the epoch; the next write or new session will retry.", e);
             }
         }
     }
@@ -62,8 +62,8 @@ final class PostgresEpoch {
         if (!raised.isEmpty()) {
             LOG.log(
                     Level.WARNING,
-                    "The database was restored or lost its data, so Locker raised its epoch to keep tokens rising."
-                            + " highestRevision=" + floor + " epoch=" + raised.get(0));
+                    "The database was restored or lost its data, so Locker raised the epoch to keep fencing tokens"
+                            + " increasing. highestRevision=" + floor + " epoch=" + raised.get(0));
         }
     }
 }

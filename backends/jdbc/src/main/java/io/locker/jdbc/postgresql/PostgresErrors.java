@@ -34,11 +34,11 @@ final class PostgresErrors {
     private static final String MISSING =
             "Locker's tables are missing from this schema; drop any that remain, and Locker will create them again.";
     private static final String REFUSED =
-            "The PostgreSQL server refuses this user; check user, password and the" + " server's pg_hba.conf.";
+            "The PostgreSQL server denied access; check the user, the password and the server's pg_hba.conf.";
     private static final String ENDED = "The PostgreSQL server ended the connection.";
     private static final String BROKEN =
-            "The connection to the PostgreSQL server broke before the response, so the change may have been applied"
-                    + " or may still be.";
+            "The connection to the PostgreSQL server was lost before the response arrived, so the change may have been"
+                    + " applied or may be applied later.";
     private static final String ANYTHING_ELSE = "The request to the PostgreSQL server failed.";
 
     /** By SQLSTATE. */
@@ -47,21 +47,21 @@ final class PostgresErrors {
             Map.entry("28000", REFUSED),
             Map.entry(
                     NO_RIGHT,
-                    "This user lacks a privilege in the lock database; see the grants in the script of locker"
-                            + " schema."),
+                    "This user lacks a privilege in the lock database; see the grants in the script that locker schema"
+                            + " prints."),
             Map.entry("3D000", "The database does not exist on the PostgreSQL server; create it, or name another one."),
             Map.entry(
                     "53300",
-                    "The PostgreSQL server has no connection left for this client; raise max_connections,"
-                            + " or put a pooler in front."),
+                    "The PostgreSQL server has no connection left for this client; raise max_connections, or use a"
+                            + " connection pooler."),
             Map.entry("57P03", "The PostgreSQL server is starting or stopping, and does not accept requests."),
             Map.entry("57P01", ENDED),
             Map.entry("57P02", ENDED),
             Map.entry("57P05", ENDED),
             Map.entry(
                     STANDBY,
-                    "The PostgreSQL server accepts no writes, because it is a standby or was set to read only; name"
-                            + " the primary, or all servers."),
+                    "The PostgreSQL server is a standby or is read-only; specify the primary or all servers in the"
+                            + " address."),
             Map.entry("42P01", MISSING),
             Map.entry("42883", MISSING),
             Map.entry("3F000", MISSING),
@@ -69,8 +69,9 @@ final class PostgresErrors {
             Map.entry("53100", "The disk of the PostgreSQL server is full; free some space and try again."),
             Map.entry(
                     "55P03",
-                    "Other requests blocked this lock for the whole request timeout; look for a hung transaction."),
-            Map.entry("57014", "The PostgreSQL server cancelled the request, perhaps for its statement_timeout."),
+                    "Other requests blocked this lock for the whole request timeout; check for a hung transaction."),
+            Map.entry("57014",
+                    "The PostgreSQL server cancelled the request, possibly because statement_timeout was exceeded."),
             Map.entry(OTHER_ISOLATION, "Locker cannot set READ COMMITTED on these connections."),
             Map.entry(
                     UNCONFIRMED,
@@ -106,20 +107,22 @@ final class PostgresErrors {
                 return String.valueOf(fromPemSockets.getMessage());
             }
             if (cause instanceof UnknownHostException) {
-                return "The host of the PostgreSQL server is not known.";
+                return "The host name of the PostgreSQL server cannot be resolved.";
             }
             if (cause instanceof SocketTimeoutException) {
                 return "The PostgreSQL server did not respond in time.";
             }
             if (cause instanceof ConnectException) {
-                return "No PostgreSQL server accepts connections there; check the host and port, and that it is"
-                        + " running.";
+                return
+                        "No PostgreSQL server accepts connections at this address; check the host and port, and that"
+                                + " the server is running.";
             }
         }
         // A pool says the same when the server is away, but then names that as the cause.
         if (all(e).stream().anyMatch(SQLTransientConnectionException.class::isInstance)) {
-            return "The DataSource had no free connection, perhaps because threads keep one while they acquire a"
-                    + " lock; enlarge the pool, or give Locker one of its own.";
+            return
+                    "The DataSource had no free connection, possibly because threads hold connections while they"
+                            + " acquire locks; enlarge the pool, or give Locker its own pool.";
         }
         return "08001".equals(e.getSQLState())
                 ? "No PostgreSQL server accepted the connection in time, or none of them is the primary."

@@ -160,7 +160,7 @@ final class PostgresExaminer {
         if (!flushes) {
             checkup.finding(
                     Check.DURABILITY,
-                    "The server does not wait for the disk, so a power cut can undo grants and repeat tokens."
+                    "The server does not sync commits to disk, so a power failure can undo grants and repeat tokens."
                             + " fsync=off",
                     Guarantee.DURABLE,
                     "Set fsync = on in the server's configuration.");
@@ -171,9 +171,9 @@ final class PostgresExaminer {
                     Check.DURABILITY,
                     "A crash or a failover empties unlogged tables. unlogged=" + unlogged,
                     Guarantee.DURABLE,
-                    "Run ALTER TABLE ... SET LOGGED for each.");
+                    "Run ALTER TABLE ... SET LOGGED for each table.");
         } else if (flushes) {
-            checkup.sound(Check.DURABILITY, "The server writes each grant to disk before it answers. fsync=on");
+            checkup.sound(Check.DURABILITY, "The server writes each grant to disk before it responds. fsync=on");
         }
     }
 
@@ -182,7 +182,7 @@ final class PostgresExaminer {
         try {
             standbys = texts(STANDBYS);
         } catch (NotPermittedException | BackendUnavailableException e) {
-            checkup.notChecked(Check.REPLICATION, "The server does not reveal its standbys. detail=" + e.getMessage());
+            checkup.notChecked(Check.REPLICATION, "The server did not report its standbys. detail=" + e.getMessage());
             return;
         }
         String names = setting("synchronous_standby_names");
@@ -196,7 +196,7 @@ final class PostgresExaminer {
         } else {
             checkup.finding(
                     Check.REPLICATION,
-                    "A grant waits for no standby, so a failover can give a lock two holders." + fields,
+                    "A grant does not wait for a standby, so a failover can give a lock two holders." + fields,
                     Guarantee.LINEARIZABLE,
                     "Set synchronous_standby_names and synchronous_commit = on, or protect the resource with a guard.");
         }
@@ -210,7 +210,8 @@ final class PostgresExaminer {
         } else if (states.contains("sync") || states.contains("quorum")) {
             checkup.sound(
                     Check.REPLICATION,
-                    "A grant waits for a synchronous standby; promote no other." + fields + " states=" + states);
+                    "A grant waits for a synchronous standby; do not promote any other standby."
+                            + fields + " states=" + states);
         } else {
             checkup.finding(
                     Check.REPLICATION,
@@ -228,7 +229,7 @@ final class PostgresExaminer {
         } else {
             checkup.finding(
                     Check.WAKE_UPS,
-                    "Notifications do not reach a listener, as behind a pooler in transaction mode, so waiters poll."
+                    "Notifications are not delivered, so waiters poll; a typical cause is a pooler in transaction mode."
                             + " pooler=" + calls.arePooled(),
                     Guarantee.PROMPT_WAKE_UP,
                     "Connect directly, or set pool_mode = session. To accept polling, add listen=false to the"

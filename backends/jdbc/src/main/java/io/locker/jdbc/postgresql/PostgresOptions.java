@@ -39,7 +39,8 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
     public PostgresOptions {
         if (!schema.matches("[A-Za-z_][A-Za-z0-9_]{0,62}")) {
             throw new IllegalArgumentException(
-                    "A schema name must have at most 63 letters, digits and underscores. schema=" + schema);
+                    "A schema name must have 1 to 63 letters, digits and underscores, and must not start with a digit."
+                            + " schema=" + schema);
         }
         if (lookAgain != null && lookAgain.toMillis() < 1) {
             throw new IllegalArgumentException(

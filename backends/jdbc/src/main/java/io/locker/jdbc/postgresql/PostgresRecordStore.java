@@ -283,7 +283,7 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
     /** On a standby a swap that has nothing to change fails by nothing. */
     private static SwapResult result(ResultSet row, Swap wanted) throws SQLException {
         if (row.getBoolean(10)) {
-            throw new SQLException("The transaction was read only.", PostgresErrors.STANDBY);
+            throw new SQLException("The transaction was read-only.", PostgresErrors.STANDBY);
         }
         boolean applied = row.getBoolean(9);
         return new SwapResult(applied, record(row, applied ? wanted.document() : null));

@@ -110,8 +110,9 @@ final class PostgresSchema {
                     (sql, lockTimeoutMillis) -> sql.all(row -> true, in(schema, resource("hosted.sql"))));
         } catch (NotPermittedException e) {
             throw new NotPermittedException(
-                    "The server refuses pg_current_wal_lsn() or pg_control_system(); take a lock once as the owner of"
-                            + " Locker's functions to adapt them, or grant this user both calls. schema=" + schema,
+                    "The server denies access to pg_current_wal_lsn() or pg_control_system(); grant this user EXECUTE"
+                            + " on both, or acquire a lock once as the owner of Locker's functions so that Locker can"
+                            + " adapt its functions. schema=" + schema,
                     e);
         }
     }
@@ -186,7 +187,7 @@ final class PostgresSchema {
         } catch (NotPermittedException e) {
             throw new NotPermittedException(
                     "Locker's tables are missing, and this user may not create them; have an administrator run the"
-                            + " script of PostgresOptions.script(), or of the command locker schema. schema=" + schema
+                            + " script from locker schema or PostgresOptions.script(). schema=" + schema
                             + " detail=" + e.getMessage(),
                     e);
         }

@@ -80,7 +80,7 @@ final class PostgresSessionStore implements StoreSessions {
             }
         }
         if (!opened) {
-            throw new IllegalArgumentException("The id of a session must be new. session=" + session.id());
+            throw new IllegalArgumentException("A session id must not be reused. session=" + session.id());
         }
         unflushed.put(session.id(), new UnflushedReleases());
     }

@@ -33,7 +33,7 @@ final class PostgresWakeKey {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This Java has no SHA-256.", e);
+            throw new IllegalStateException("SHA-256 is not available in this Java runtime.", e);
         }
     }
 }

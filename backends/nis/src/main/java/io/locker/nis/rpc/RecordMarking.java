@@ -41,7 +41,7 @@ final class RecordMarking {
     private static byte[] readFully(InputStream stream, int length) throws IOException {
         byte[] bytes = stream.readNBytes(length);
         if (bytes.length < length) {
-            throw new EOFException("The other side closed the connection.");
+            throw new EOFException("The peer closed the connection.");
         }
         return bytes;
     }

@@ -77,7 +77,7 @@ public final class Rpcbind {
             });
         } catch (IOException e) {
             throw new IOException(
-                    "This machine's rpcbind does not respond; start it. socket=" + socket + " why=" + e.getMessage(),
+                    "This machine's rpcbind is not responding; start it. socket=" + socket + " why=" + e.getMessage(),
                     e);
         }
     }

@@ -50,15 +50,15 @@ public final class YpClient implements AutoCloseable {
         } catch (IOException e) {
             closeIdle(); // If one connection was dropped silently, the others probably were too.
             throw new BackendUnavailableException(
-                    "The NIS server cannot be read. address=" + address + " detail=" + e.getMessage(), e);
+                    "Could not read from the NIS server. address=" + address + " detail=" + e.getMessage(), e);
         }
     }
 
     private BackendUnavailableException refusal(String map, int status) {
         if (status == YpConstants.NODOM) {
             return BackendUnavailableException.lasting(
-                    "The NIS server does not serve this domain to this machine;"
-                            + " check its name, and securenets. address=" + address,
+                    "The NIS server does not serve this domain to this machine; check the domain name and the server's"
+                            + " securenets file. address=" + address,
                     null);
         }
         return new BackendUnavailableException(
