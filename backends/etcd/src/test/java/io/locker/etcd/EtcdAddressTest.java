@@ -29,8 +29,8 @@ final class EtcdAddressTest {
         "etcd:one, must name a host",
         "http://one, must begin with",
         "etcd://secret@one, user:password",
-        "etcd://one/a*, A prefix has",
-        "etcd://my_host, A host of etcd",
+        "etcd://one/a*, The prefix must have",
+        "etcd://my_host, An etcd host must be",
         "etcd://me:secret@one?ca=a.pem, need TLS",
         "etcds://one?cert=a.pem, given together",
         "etcd://one?prefix=a, does not know"

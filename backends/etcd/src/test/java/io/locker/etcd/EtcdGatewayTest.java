@@ -72,7 +72,8 @@ final class EtcdGatewayTest {
     void anotherServerIsRefusedAtOnce(String response) {
         proxy.respondWith(response);
 
-        EtcdTestStore.assertRefusedForGood(proxy.address(), "No etcd of version 3.4 or later answers here");
+        EtcdTestStore.assertRefusedForGood(proxy.address(),
+                "does not offer the gRPC API or the JSON gateway of etcd 3.4");
     }
 
     @Test
@@ -106,7 +107,7 @@ final class EtcdGatewayTest {
             URI wrongName = URI.create("https://localhost:" + secure.port());
             EtcdConnection connection = EtcdGatewayConnection.open(wrongName, channels.sockets(wrongName));
             assertThat(EtcdException.ofConnect(Await.get(connection.established())))
-                    .hasMessageContaining("TLS with etcd failed");
+                    .hasMessageContaining("TLS handshake with etcd failed");
         }
     }
 }

@@ -61,9 +61,9 @@ final class EtcdSecurityTest {
 
             EtcdTestStore.takeTurns(address);
 
-            EtcdTestStore.assertNotPermitted(server.url(), "asks for a login");
-            EtcdTestStore.assertNotPermitted(address.replace("%40", ""), "the password is wrong");
-            EtcdTestStore.assertNotPermitted(address + "/elsewhere", "needs a role");
+            EtcdTestStore.assertNotPermitted(server.url(), "requires authentication");
+            EtcdTestStore.assertNotPermitted(address.replace("%40", ""), "Authentication with etcd failed");
+            EtcdTestStore.assertNotPermitted(address + "/elsewhere", "must have a role");
         }
     }
 
@@ -76,9 +76,9 @@ final class EtcdSecurityTest {
 
             EtcdTestStore.takeTurns(address);
 
-            EtcdTestStore.assertNotPermitted(proxy.address(), "asks for a login");
-            EtcdTestStore.assertNotPermitted(address.replace("%40", ""), "the password is wrong");
-            EtcdTestStore.assertNotPermitted(address + "/elsewhere", "needs a role");
+            EtcdTestStore.assertNotPermitted(proxy.address(), "requires authentication");
+            EtcdTestStore.assertNotPermitted(address.replace("%40", ""), "Authentication with etcd failed");
+            EtcdTestStore.assertNotPermitted(address + "/elsewhere", "must have a role");
         }
     }
 
@@ -175,12 +175,13 @@ final class EtcdSecurityTest {
             String wrongNameFirst = address.replace("://", "://localhost:" + server.port() + ",");
             EtcdTestStore.takeTurns(wrongNameFirst);
 
-            EtcdTestStore.assertRefusedForGood(wrongNameFirst.replace(ca + "&", ""), "TLS with etcd failed");
-            EtcdTestStore.assertRefusedForGood(server.url() + "?" + identity, "TLS with etcd failed");
-            EtcdTestStore.assertRefusedForGood(address.replace("127.0.0.1", "localhost"), "TLS with etcd failed");
+            EtcdTestStore.assertRefusedForGood(wrongNameFirst.replace(ca + "&", ""), "TLS handshake with etcd failed");
+            EtcdTestStore.assertRefusedForGood(server.url() + "?" + identity, "TLS handshake with etcd failed");
+            EtcdTestStore.assertRefusedForGood(address.replace("127.0.0.1", "localhost"),
+                    "TLS handshake with etcd failed");
             String oneIsDown = server.url() + ",127.0.0.1:" + TestServers.freePort() + "?" + identity;
             assertThatThrownBy(() -> EtcdTestStore.open(oneIsDown, Duration.ofSeconds(4)))
-                    .hasMessageContaining("TLS with etcd failed");
+                    .hasMessageContaining("TLS handshake with etcd failed");
             EtcdTestStore.assertRefusedForGood(address + ".none", "cannot be read");
             assertThatThrownBy(() -> EtcdTestStore.open(server.url() + "?" + ca, Duration.ofSeconds(1)))
                     .isInstanceOf(BackendUnavailableException.class);
@@ -197,7 +198,7 @@ final class EtcdSecurityTest {
 
             EtcdTestStore.takeTurns(server.url() + parameters);
 
-            EtcdTestStore.assertNotPermitted(elsewhere, "needs a role");
+            EtcdTestStore.assertNotPermitted(elsewhere, "must have a role");
             EtcdTestStore.takeTurns(as("root", elsewhere));
         }
     }

@@ -100,7 +100,7 @@ final class EtcdTransportTest {
 
         letTimeOut(call);
 
-        assertFails(call, Kind.NOT_ACCEPTED, "No member of etcd can be reached");
+        assertFails(call, Kind.NOT_ACCEPTED, "No etcd member can be reached");
     }
 
     @Test

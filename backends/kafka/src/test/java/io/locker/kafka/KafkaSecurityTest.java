@@ -188,7 +188,7 @@ final class KafkaSecurityTest {
     void aWrongPasswordIsToldAndNotShown() {
         assertThatThrownBy(() -> open(address("locker", "mistaken", "locker")).close())
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageStartingWith("Kafka does not know this user, or the password is wrong")
+                .hasMessageStartingWith("Authentication with Kafka failed; check the user name")
                 .satisfies(e -> assertThat(StackTraceText.all(e)).doesNotContain("mistaken"));
     }
 

@@ -110,7 +110,8 @@ final class RabbitFailureTest {
 
         assertThatThrownBy(() -> RabbitTestStream.open(uri, Duration.ofSeconds(5)))
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageStartingWith("RabbitMQ does not know this user, or the password is wrong. user=guest")
+                .hasMessageStartingWith(
+                        "Authentication with RabbitMQ failed; check the user name and password. user=guest")
                 .satisfies(e -> assertThat(e.toString() + e.getCause()).doesNotContain("open-sesame"));
     }
 

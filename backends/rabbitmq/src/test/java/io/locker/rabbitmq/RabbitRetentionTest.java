@@ -76,7 +76,7 @@ final class RabbitRetentionTest {
             assertThat(late.entries()).isEmpty();
             assertThatThrownBy(log::newest)
                     .isInstanceOf(BackendUnavailableException.class)
-                    .hasMessageStartingWith("The stream has dropped entries that are in no snapshot;");
+                    .hasMessageStartingWith("The stream has dropped entries that no snapshot covers;");
 
             try (Locker newcomer = Locker.open(testStream.uri())) {
                 Await.until("the newcomer is told what is forgotten", () -> isToldWhatIsForgotten(newcomer));
@@ -97,7 +97,7 @@ final class RabbitRetentionTest {
         assertThat(failure).isInstanceOf(LockException.class);
         return failure instanceof BackendUnavailableException
                 && String.valueOf(failure.getMessage())
-                        .contains("The stream has dropped entries that are in no snapshot;");
+                        .contains("The stream has dropped entries that no snapshot covers;");
     }
 
     @Test

@@ -140,20 +140,20 @@ final class RedisAddressTest {
                 "redis://one:port|must have valid hosts",
                 "redis://one:0|between 1 and 65535",
                 "redis://one:65536|between 1 and 65535",
-                "redis://one/locks|number of a database",
+                "redis://one/locks|must be a database number",
                 "redis://one?prefix={a}|parameter prefix",
                 "redis://one?prefix=|parameter prefix",
-                "redis://one?wait=all|digits only",
+                "redis://one?wait=all|must be a number",
                 "redis://one?allowEviction=yes|true or false",
-                "redis://one?pasword=secret|does not know",
-                "redis://me@one?password=secret|two ways",
-                "redis://one/1?db=2|two ways",
-                "rediss://one?ca=a&ssl_ca_certs=b|two ways",
+                "redis://one?pasword=secret|unknown parameter",
+                "redis://me@one?password=secret|same setting twice",
+                "redis://one/1?db=2|same setting twice",
+                "rediss://one?ca=a&ssl_ca_certs=b|same setting twice",
                 "rediss://one?ssl=false|ssl must be true",
                 "rediss://one?ssl_cert_reqs=none|always verifies",
                 "redis://one?keyPrefix=a{|keyPrefix",
                 "redis://one#mymaster|redis-sentinel",
-                "redis-sentinel://one/0|names the primary"
+                "redis-sentinel://one/0|must name the monitored primary"
             })
     void whatMakesNoSenseIsRefusedWithAHint(String address, String hint) {
         assertThatThrownBy(() -> of(address))

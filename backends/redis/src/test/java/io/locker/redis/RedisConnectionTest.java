@@ -192,7 +192,7 @@ final class RedisConnectionTest {
         ByteBuf socket = Unpooled.buffer();
 
         assertThat(withheld.withhold()).isTrue();
-        assertThatThrownBy(() -> withheld.encode(socket)).hasMessage("The request was given up.");
+        assertThatThrownBy(() -> withheld.encode(socket)).hasMessage("The request was abandoned before it was sent.");
         assertThat(socket.readableBytes()).isZero();
 
         written.encode(socket);

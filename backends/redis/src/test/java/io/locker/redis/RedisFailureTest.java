@@ -35,7 +35,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
                     SHORT.multipliedBy(4),
                     "a write that is given up",
                     () -> unknown(() -> store.compareAndSet(new Swap(NAME, 1, "next", Taken.NOTHING, Set.of())))
-                            .hasMessageStartingWith("Redis did not answer in time."));
+                            .hasMessageStartingWith("Redis did not respond in time."));
             timed(SHORT.multipliedBy(4), "a read that is given up", () -> nothingChanged(() -> store.read(NAME)));
             nothingChanged(() -> store.sessions().beat("any"));
             // The connection was given up, and there is no new one over which anything could have been sent.

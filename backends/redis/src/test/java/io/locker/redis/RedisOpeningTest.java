@@ -62,7 +62,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
                 List.of(List.of("a b", "6379"), List.of("a", "0"), List.of("", "1"), List.of("a", ""));
         for (List<String> told : nowhere) {
             nothingChanged(() -> RedisPrimaryFinder.pointedTo(sentinel, told.get(0), told.get(1)))
-                    .hasMessageStartingWith("A server of Redis points at an address that is none;")
+                    .hasMessageStartingWith("A Redis server redirected the client to an invalid address;")
                     .hasMessageContaining("address=127.0.0.1:26379 points at=" + told.get(0) + ":" + told.get(1));
         }
     }
@@ -82,7 +82,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
         useServer("--requirepass", "geheim");
 
         nothingChanged(this::open)
-                .hasMessageStartingWith("Redis asks for a password;")
+                .hasMessageStartingWith("Redis requires a password;")
                 .hasMessageContaining("NOAUTH");
     }
 
@@ -91,7 +91,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
         useServer("--requirepass", "geheim");
 
         nothingChanged(() -> open(":falsch"))
-                .hasMessageStartingWith("Redis does not know this user, or the password is wrong.")
+                .hasMessageStartingWith("Authentication with Redis failed; check the user name and password.")
                 .message()
                 .doesNotContain("falsch")
                 .doesNotContain("geheim");
@@ -107,14 +107,14 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     void aPasswordForAServerWithoutOneIsNoSecretEither() {
         nothingChanged(() -> open(":geheim"))
                 .message()
-                .contains("Redis has no password;")
+                .contains("Redis has no password configured;")
                 .doesNotContain("geheim");
     }
 
     @Test
     void aDatabaseThatDoesNotExistIsRefused() {
         nothingChanged(() -> RedisTestStore.open(server().url() + "/99", LONG))
-                .hasMessageContaining("no database of this number");
+                .hasMessageContaining("no database with this number");
     }
 
     @Test
@@ -143,7 +143,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     void aReplicaIsRefused() {
         configure("REPLICAOF", "127.0.0.1", "1");
 
-        nothingChanged(this::open).hasMessageStartingWith("This Redis is a replica;");
+        nothingChanged(this::open).hasMessageStartingWith("The Redis server is a replica;");
     }
 
     @Test

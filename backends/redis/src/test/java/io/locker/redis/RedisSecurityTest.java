@@ -184,7 +184,7 @@ final class RedisSecurityTest {
                 try (Socket client = plain.accept()) {
                     client.getOutputStream().write(RedisKeys.bytes("-ERR unknown command\r\n"));
 
-                    assertThat(opening.join()).hasMessageContaining("answers without TLS; try redis://");
+                    assertThat(opening.join()).hasMessageContaining("responded without TLS; try redis://");
                 }
             }
         }
@@ -195,7 +195,7 @@ final class RedisSecurityTest {
 
             assertThatThrownBy(() -> RedisTestStore.open("redis://127.0.0.1:" + server.port(), Await.SOON))
                     .isInstanceOf(BackendUnavailableException.class)
-                    .hasMessageContaining("if it asks for TLS, try rediss://");
+                    .hasMessageContaining("if the server requires TLS, try rediss://");
         }
 
         @Test
@@ -299,7 +299,7 @@ final class RedisSecurityTest {
                         }
                     })
                     .isInstanceOf(BackendUnavailableException.class)
-                    .hasStackTraceContaining("No wake-ups can be heard");
+                    .hasStackTraceContaining("Could not subscribe to wake-ups");
         }
     }
 }

@@ -147,7 +147,7 @@ final class RedisSentinelTest {
     void aPrimaryThatNobodyWatchesIsNamed() {
         assertThatThrownBy(() -> Locker.open(uri.replace("mymaster", "other")))
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageContaining("does not watch a primary of this name")
+                .hasMessageContaining("does not monitor a primary with this name")
                 .hasMessageContaining("primary=other");
     }
 

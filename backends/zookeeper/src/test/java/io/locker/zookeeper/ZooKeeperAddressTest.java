@@ -38,8 +38,8 @@ final class ZooKeeperAddressTest {
     @CsvSource({
         "zookeeper:one, must name a host",
         "zookeeper://secret@one, user:password",
-        "zookeeper://one/a/../b, A root is",
-        "zookeeper://one/zookeeper, A root is",
+        "zookeeper://one/a/../b, The root must be",
+        "zookeeper://one/zookeeper, The root must be",
         "zookeeper://me:secret@one?ca=a.pem, need TLS",
         "zookeeper://one?acl=all, creator or open",
         "zookeeper://one?sessionTimeout=10, min=1",

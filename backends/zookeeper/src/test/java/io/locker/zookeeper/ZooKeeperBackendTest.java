@@ -179,7 +179,7 @@ final class ZooKeeperBackendTest {
         String path = place.path() + "/locks/orders";
         place.client().create(path, "theirs".getBytes(UTF_8), ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
 
-        assertThatThrownBy(() -> swap(store, 0, "mine")).hasMessageContainingAll("is not Locker's", path);
+        assertThatThrownBy(() -> swap(store, 0, "mine")).hasMessageContainingAll("was not created by Locker", path);
         assertThat(place.client().getData(path, false, null)).asString(UTF_8).isEqualTo("theirs");
     }
 

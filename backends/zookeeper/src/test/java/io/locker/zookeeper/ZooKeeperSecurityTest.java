@@ -39,7 +39,7 @@ final class ZooKeeperSecurityTest {
 
         ZooKeeperTestStore.assertNotPermitted(address.replace("://", "://app:not-secret@"), "denies access");
         ZooKeeperTestStore.assertNotPermitted(address, "denies access");
-        ZooKeeperTestStore.assertNotPermitted(address + "-new?acl=creator", "knows no identity");
+        ZooKeeperTestStore.assertNotPermitted(address + "-new?acl=creator", "is not authenticated");
     }
 
     @Test

@@ -57,7 +57,7 @@ final class FileAddressTest {
                 "file:/srv/`hostname`"
             })
     void whatOnlyAShellCouldReadIsRefused(String address) {
-        assertRefused(address, "An address expands only a leading ~/ or $HOME/");
+        assertRefused(address, "Only a leading ~/ or $HOME/ is expanded");
     }
 
     @Test

@@ -52,7 +52,7 @@ final class FileErrorsTest {
     @Test
     void aDiskWithoutRoomForTheSharedMemoryIsFull() {
         assertThat(errors.unavailable(new SQLiteException("[text]", SQLiteErrorCode.SQLITE_IOERR_SHMSIZE)))
-                .hasMessageStartingWith("The disk of the database file is full;")
+                .hasMessageStartingWith("The disk that contains the database file is full;")
                 .hasMessageContaining("code=SQLITE_IOERR_SHMSIZE");
     }
 

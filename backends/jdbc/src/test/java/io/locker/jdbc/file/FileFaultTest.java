@@ -335,7 +335,7 @@ final class FileFaultTest {
                 for (StoreBackend client : List.of(store, other)) {
                     assertThatThrownBy(() -> client.sessions().open(session, new WakeRecorder()))
                             .isInstanceOf(IllegalArgumentException.class)
-                            .hasMessageContaining("must be new");
+                            .hasMessageContaining("must not be reused");
                 }
                 assertThat(store.sessions().beat("same")).isTrue();
                 assertThat(other.sessions().bury(Set.of("same"))).isEmpty();

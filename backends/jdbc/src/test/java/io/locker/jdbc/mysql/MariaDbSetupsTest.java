@@ -120,8 +120,8 @@ final class MariaDbSetupsTest {
             assertThat(takeOnce(encrypted)).isPositive();
             assertThat(takeOnce(certified + "&cert=" + client.certificate() + "&key=" + client.key()))
                     .isPositive();
-            assertRefused(certified, "refuses this user");
-            assertRefused(encrypted + "?ssl-mode=DISABLED", "refuses this user");
+            assertRefused(certified, "denied access");
+            assertRefused(encrypted + "?ssl-mode=DISABLED", "denied access");
             assertRefused(encrypted + "?ssl-mode=REQUIRED&ssl-ca=" + client.certificate(), "PKIX");
             assertRefused(certified.replace("127.0.0.1:", "localhost:"), "hostname verification");
         }

@@ -159,7 +159,7 @@ final class PostgresAddressTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "a-b", "a\"b", "1a", "a.b", "ä"})
     void aSchemaThatIsNoPlainNameIsRefused(String schema) {
-        assertRefused("postgresql://db/app?schema=" + schema, "A schema name must have at most 63");
-        assertRefused("postgresql://db/app?schema=" + "a".repeat(64), "A schema name must have at most 63");
+        assertRefused("postgresql://db/app?schema=" + schema, "A schema name must have 1 to 63");
+        assertRefused("postgresql://db/app?schema=" + "a".repeat(64), "A schema name must have 1 to 63");
     }
 }

@@ -105,7 +105,7 @@ final class PostgresErrorsTest {
         void becauseTheUserIsRefused(String state) {
             assertThat(errors.notConnected(said(state)))
                     .isInstanceOf(NotPermittedException.class)
-                    .hasMessageStartingWith("The PostgreSQL server refuses this user;");
+                    .hasMessageStartingWith("The PostgreSQL server denied access;");
         }
 
         @ParameterizedTest
@@ -137,9 +137,9 @@ final class PostgresErrorsTest {
         @Test
         void becauseOfTheNetwork() {
             assertThat(errors.notConnected(broken(new UnknownHostException("db"))))
-                    .hasMessageStartingWith("The host of the PostgreSQL server is not known.");
+                    .hasMessageStartingWith("The host name of the PostgreSQL server cannot be resolved.");
             assertThat(errors.notConnected(broken(new ConnectException("refused"))))
-                    .hasMessageStartingWith("No PostgreSQL server accepts connections there;");
+                    .hasMessageStartingWith("No PostgreSQL server accepts connections at this address;");
             assertThat(errors.notConnected(broken(new SocketTimeoutException())))
                     .hasMessageStartingWith("The PostgreSQL server did not respond in time.");
         }
@@ -149,7 +149,7 @@ final class PostgresErrorsTest {
             SQLException why = broken(new ConnectException("refused"));
 
             assertThat(errors.notConnected(new SQLTransientConnectionException("pool - not available", why)))
-                    .hasMessageStartingWith("No PostgreSQL server accepts connections there;");
+                    .hasMessageStartingWith("No PostgreSQL server accepts connections at this address;");
         }
 
         @Test

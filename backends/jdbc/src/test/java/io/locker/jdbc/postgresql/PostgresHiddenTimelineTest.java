@@ -50,7 +50,7 @@ final class PostgresHiddenTimelineTest {
         String asApp = testSchema.address().replace("postgres@", "app@");
         long before = token(asApp);
         hideTheTimeline();
-        assertThatThrownBy(() -> token(asApp)).hasMessageContaining("take a lock once as the owner");
+        assertThatThrownBy(() -> token(asApp)).hasMessageContaining("acquire a lock once as the owner");
 
         long adapted = token(testSchema.address());
         primary.kill();

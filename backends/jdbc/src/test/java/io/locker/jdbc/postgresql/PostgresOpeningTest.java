@@ -70,7 +70,7 @@ final class PostgresOpeningTest {
             assertFails(
                     "postgresql://me:secret@127.0.0.1:" + port + "/app",
                     BackendUnavailableException.class,
-                    "No PostgreSQL server accepts connections there;");
+                    "No PostgreSQL server accepts connections at this address;");
         }
 
         @Test
@@ -78,7 +78,7 @@ final class PostgresOpeningTest {
             assertFails(
                     "postgresql://me:secret@nowhere.invalid/app",
                     BackendUnavailableException.class,
-                    "The host of the PostgreSQL server is not known.");
+                    "The host name of the PostgreSQL server cannot be resolved.");
         }
 
         @Test
@@ -105,7 +105,7 @@ final class PostgresOpeningTest {
         void thereIsNoSuchUser() {
             String address = testSchema.address().replace("postgres@", "nobody_of_the_kind:secret@");
 
-            assertFails(address, NotPermittedException.class, "The PostgreSQL server refuses this user;");
+            assertFails(address, NotPermittedException.class, "The PostgreSQL server denied access;");
         }
     }
 

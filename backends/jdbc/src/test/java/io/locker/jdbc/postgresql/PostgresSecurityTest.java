@@ -83,11 +83,11 @@ final class PostgresSecurityTest {
                                     + " where user_name = '{me}' and auth_method = 'scram-sha-256'")
                             .equals(List.of("1")));
 
-            assertFails(wrong, NotPermittedException.class, "The PostgreSQL server refuses this user;");
+            assertFails(wrong, NotPermittedException.class, "The PostgreSQL server denied access;");
             assertFails(
                     testSchema.address("password=" + SECRET).replace("postgres@", "me@"),
                     NotPermittedException.class,
-                    "The PostgreSQL server refuses this user;");
+                    "The PostgreSQL server denied access;");
         }
 
         @Test

@@ -109,7 +109,7 @@ final class PostgresSettingsTest {
                 PostgresTestSchema.open(testSchema.address("options=-c%20default_transaction_read_only=on"), TIMEOUT)) {
             assertThatThrownBy(() -> use(store))
                     .isInstanceOf(BackendUnavailableException.class)
-                    .hasMessageStartingWith("The PostgreSQL server accepts no writes,");
+                    .hasMessageStartingWith("The PostgreSQL server is a standby or is read-only;");
             assertThat(store.read(NAME).isEmpty()).isTrue();
         }
     }

@@ -118,7 +118,7 @@ final class PostgresStandbyTest {
                         () -> store.read(NAME))) {
                     assertThatThrownBy(asks::call)
                             .isInstanceOf(BackendUnavailableException.class)
-                            .hasMessageStartingWith("The PostgreSQL server accepts no writes,");
+                            .hasMessageStartingWith("The PostgreSQL server is a standby or is read-only;");
                 }
             }
         }
