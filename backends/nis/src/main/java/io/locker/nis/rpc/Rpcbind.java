@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A client of rpcbind (RFC 1833), which knows the ports of the RPC programs of a machine. */
+/** A client of rpcbind (RFC 1833), which maps a machine's RPC programs to their ports. */
 public final class Rpcbind {
     private static final RpcProgram PORTMAP = new RpcProgram("rpcbind", 100_000, 2);
     private static final RpcProgram RPCBIND = new RpcProgram("rpcbind", 100_000, 3);
@@ -77,7 +77,7 @@ public final class Rpcbind {
             });
         } catch (IOException e) {
             throw new IOException(
-                    "This machine's rpcbind does not respond; start it. socket=" + socket + " why=" + e.getMessage(),
+                    "This machine's rpcbind is not responding; start it. socket=" + socket + " why=" + e.getMessage(),
                     e);
         }
     }
