@@ -20,7 +20,7 @@ public final class Main {
     private Main() {}
 
     /**
-     * Runs the command and ends the process.
+     * Runs the command and exits the process.
      *
      * @param words the command line
      */

@@ -182,7 +182,7 @@ public final class ClaimThenVerify<C> implements AutoCloseable {
     }
 
     /**
-     * A write under a claim.
+     * A write operation that runs under a claim.
      *
      * @param <C> the type of a claim
      * @param <R> the type of the result

@@ -6,7 +6,7 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 
 /**
- * What a writer presents to a guard: the resource that it wants to change, and the token of its hold.
+ * The resource that a writer wants to change and the token of its hold, as presented to a guard.
  *
  * <p>The resource is the name under which the guard remembers the greatest token. It is usually the name of the lock.
  * All tokens that are offered for one resource must come from the same lock, because the tokens of different locks are

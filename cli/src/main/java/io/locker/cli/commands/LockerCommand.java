@@ -19,7 +19,7 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** All commands, as picocli sees them. {@code run} is only described here. */
+/** The root of the picocli command hierarchy. {@code run} is only described here. */
 @Command(
         name = "locker",
         description = "Runs commands under distributed locks, and inspects those locks.",
@@ -60,7 +60,7 @@ public final class LockerCommand implements Callable<Integer> {
             "watch", List.of("monitor", "follow", "tail"));
 
     /**
-     * Runs any command but {@code run}.
+     * Runs any command except {@code run}.
      *
      * @param words the command line
      * @return the exit code
@@ -128,7 +128,7 @@ public final class LockerCommand implements Callable<Integer> {
                 .toList();
     }
 
-    /** Says what there is when no command was named. */
+    /** Prints the usage when no command is given. */
     @Override
     public Integer call() {
         commandLine().usage(Terminal.err());

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Performs the acts, or shows again what was recorded, and draws the picture. */
+/** The {@code locker demo} command, which runs or replays the acts and draws their timeline. */
 public final class Demo {
-    /** In place of the number of an act. */
+    /** The act number that selects all acts. */
     public static final int ALL_ACTS = 0;
 
     private static final int TICK = 100;
@@ -42,7 +42,7 @@ public final class Demo {
     }
 
     /**
-     * What is wanted.
+     * The options of the demo.
      *
      * @param at where the locks live; null for a directory of its own, which is removed afterwards
      * @param act the number of the only act, or {@link #ALL_ACTS}
@@ -58,7 +58,7 @@ public final class Demo {
             @Nullable Path replay) {}
 
     /**
-     * Does what is wanted.
+     * Runs the demo with the given options.
      *
      * @param options what that is
      * @return the exit code

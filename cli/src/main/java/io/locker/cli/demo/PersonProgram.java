@@ -20,8 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a person does, in a process of its own. It writes a line to its output for each thing that it does or wants, and
- * goes on when a line has come back. It never asks whether it still has the lock: that is what the demo is about.
+ * The program that plays one person of the demo, in a separate process. It writes a line to its output for each action
+ * or request, and continues when it receives a line in response. It never checks whether it still holds the lock, which
+ * is the point of the demo.
  */
 public final class PersonProgram {
     /** Asks for something to do. */
@@ -47,7 +48,7 @@ public final class PersonProgram {
     }
 
     /**
-     * Does what it is told, until there is nobody to tell it anything.
+     * Runs the commands from standard input until the input ends.
      *
      * @param name the name of the person
      * @param out where its questions go

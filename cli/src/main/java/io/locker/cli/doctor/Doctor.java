@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One run of all checks: first the backend's own, then the trial with two clients. */
+/** A single run of {@code locker doctor}: the backend's own checks, followed by a trial with two clients. */
 public final class Doctor {
     private static final Duration LEASE = Duration.ofSeconds(30);
 
@@ -40,7 +40,7 @@ public final class Doctor {
     private Check running = Check.CONNECTION;
 
     /**
-     * Prepares a run.
+     * Creates a run for the given address.
      *
      * @param at the address that the user gave; null for the default
      */

@@ -47,7 +47,7 @@ public final class DoctorReport {
     }
 
     /**
-     * Returns the report for people.
+     * Returns the report as human-readable lines.
      *
      * @return lines that are safe on a terminal
      */
@@ -72,7 +72,7 @@ public final class DoctorReport {
     }
 
     /**
-     * Returns the report for scripts.
+     * Returns the report as JSON.
      *
      * @return one JSON object
      */

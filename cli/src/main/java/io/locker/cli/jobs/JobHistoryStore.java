@@ -52,7 +52,7 @@ public final class JobHistoryStore {
     }
 
     /**
-     * Returns the histories that some locks store.
+     * Returns the job histories that are stored with the given locks.
      *
      * @param locks any locks
      * @return the histories, sorted by job

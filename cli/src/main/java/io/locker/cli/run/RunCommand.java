@@ -17,7 +17,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
-/** {@code locker run}: takes a lock, runs a command under it, and ends with the command's exit code. */
+/**
+ * The {@code locker run} command, which acquires a lock, runs a command under it, and exits with that command's exit
+ * code.
+ */
 public final class RunCommand {
     private final long requestedAt = System.nanoTime();
     private final RunOptions options;

@@ -1,11 +1,11 @@
 package io.locker.cli.support;
 
-/** Keeps passwords out of messages that quote the command line, where an address may stand in any wrong place. */
+/** Removes passwords from messages that quote the command line, where any argument may be a misplaced address. */
 public final class ArgumentRedactor {
     private ArgumentRedactor() {}
 
     /**
-     * Hides the addresses among the arguments that may have a password.
+     * Redacts from a message each argument that is an address and may contain a password.
      *
      * @param message what is to be said
      * @param arguments the command line

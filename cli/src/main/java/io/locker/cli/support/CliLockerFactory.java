@@ -21,10 +21,10 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where the locks live, and as whom this process goes there. */
+/** A factory for the command's clients, which determines the backend's address and the holder name. */
 public final class CliLockerFactory {
     private static final String DEFAULT_ADDRESS = "file:";
-    /** How long one request may take. */
+    /** The timeout for a single request. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int LONGEST_HOST = 150;
@@ -54,7 +54,7 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Lets the backend examine its server. Does nothing for an unknown scheme, which {@link #open} explains.
+     * Runs the backend's own checks of its server. Does nothing for an unknown scheme, which {@link #open} explains.
      *
      * @param at as for {@link #address}
      * @param checkup receives the results
@@ -87,7 +87,7 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Says whether {@link #open} would create a store at a path that the user gave, and may have mistyped.
+     * Returns whether {@link #open} would create a store at a user-supplied path, which may be mistyped.
      *
      * @param at as for {@link #address}
      * @return false for {@code file:} without a path, and for all other backends
@@ -117,7 +117,7 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Says of which kind an address is.
+     * Returns the scheme of an address.
      *
      * @param address an address
      * @return its scheme, in lower case
@@ -128,7 +128,7 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Returns where the locks live as it may be shown to people.
+     * Returns the backend's address in a form that is safe to display.
      *
      * @param at as for {@link #address}
      * @return the address without secrets; of a directory the absolute path
@@ -139,7 +139,7 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Returns where the locks live.
+     * Returns the backend's address.
      *
      * @param at the address the user gave; null for that of {@code LOCKER_AT}, or the usual one
      * @return the address, which need not make sense
@@ -159,7 +159,7 @@ public final class CliLockerFactory {
     }
 
     /**
-     * Returns who this process is, as shown to others.
+     * Returns the holder name that identifies this process to other clients.
      *
      * @return the host's name and the process id, such as {@code web-2:811}
      */

@@ -1,13 +1,13 @@
 package io.locker.cli.support;
 
-/** The end of a command before its time: an exit code, and one sentence for people. */
+/** Thrown to end a command early with an exit code and a message for the user. */
 public final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int exitCode;
 
     /**
-     * Makes the exception.
+     * Creates an exception with the given exit code and message.
      *
      * @param exitCode one of {@link ExitCode}
      * @param message one constant sentence, then fields; empty if there is nothing to say
@@ -18,7 +18,7 @@ public final class CommandException extends RuntimeException {
     }
 
     /**
-     * Refuses the command line.
+     * Returns an exception for an invalid command line.
      *
      * @param message what is wrong with it
      * @return the exception, to be thrown

@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 
-/** Durations in options and messages of the command. A number without a unit is seconds. */
+/** Parses and formats the durations in the command's options and messages. A number without a unit is seconds. */
 public final class Durations {
     private static final Duration LONGEST = Duration.ofDays(3650);
 
     private Durations() {}
 
     /**
-     * Reads a duration that may be zero.
+     * Parses a duration that may be zero.
      *
      * @param option what it is for, as the user named it
      * @param text the text
@@ -38,7 +38,7 @@ public final class Durations {
     }
 
     /**
-     * Reads a duration for which zero makes no sense.
+     * Parses a duration that must be positive.
      *
      * @param option what it is for, as the user named it
      * @param text the text
@@ -58,7 +58,7 @@ public final class Durations {
     }
 
     /**
-     * Writes a duration that goes on while people read it, in whole units.
+     * Formats a duration for display, in whole units.
      *
      * @param duration not negative
      * @return such as {@code 340 ms}, {@code 12 s} or {@code 3 min 5 s}

@@ -1,6 +1,6 @@
 package io.locker.cli.support;
 
-/** The exit codes of the command's own, as far as possible those of {@code sysexits.h} and of shells. */
+/** The command's own exit codes, which follow {@code sysexits.h} and shell conventions where possible. */
 public final class ExitCode {
     /** Success. */
     public static final int OK = 0;
@@ -14,7 +14,7 @@ public final class ExitCode {
     public static final int INTERNAL = 70;
     /** The output could not be written. */
     public static final int IO_ERROR = 74;
-    /** The lock is busy, the wait timed out, or too many wait already. */
+    /** The lock is busy, the wait timed out, or the queue is full. */
     public static final int BUSY = 75;
     /** The request is not permitted for this lock or this caller. */
     public static final int NOT_PERMITTED = 77;
@@ -22,7 +22,7 @@ public final class ExitCode {
     public static final int CONFIGURATION = 78;
     /** The lock was lost while the command ran. */
     public static final int LOCK_LOST = 79;
-    /** The command was found and cannot be executed. */
+    /** The command was found but cannot be executed. */
     public static final int CANNOT_EXECUTE = 126;
     /** The command was not found. */
     public static final int NOT_FOUND = 127;
@@ -32,7 +32,7 @@ public final class ExitCode {
     private ExitCode() {}
 
     /**
-     * Returns the code for an end by a signal, as shells have it.
+     * Returns the exit code that shells use for termination by a signal.
      *
      * @param number the signal's number
      * @return 128 and the number

@@ -9,13 +9,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.Callable;
 
-/** Turns whatever goes wrong into one sentence on the error stream and an exit code. */
+/** Converts any failure into a one-line message on standard error and an exit code. */
 public final class FailureReporter {
 
     private FailureReporter() {}
 
     /**
-     * Runs a command and tells of its failure.
+     * Runs a command and reports its failure, if any.
      *
      * @param command returns its exit code
      * @param arguments the command line, whose passwords are not shown
@@ -30,7 +30,7 @@ public final class FailureReporter {
     }
 
     /**
-     * Says in one sentence what went wrong; with {@code LOCKER_DEBUG=1} also where.
+     * Prints a one-line description of a failure, and its stack trace if {@code LOCKER_DEBUG=1} is set.
      *
      * @param failure what was thrown
      * @param arguments the command line, whose passwords are not shown
@@ -69,7 +69,8 @@ public final class FailureReporter {
     }
 
     /**
-     * Returns whether the backend refused the user. Some backends report that as the reason why they are unavailable.
+     * Returns whether the backend denied access to the user. Some backends report that as the reason why they are
+     * unavailable.
      *
      * @param failure what was thrown
      * @return whether the failure is a refusal

@@ -3,13 +3,13 @@ package io.locker.cli.support;
 import io.locker.api.LockInfo;
 import java.util.List;
 
-/** Who holds a lock, in words. */
+/** Formats the holders and waiters of a lock for display. */
 public final class HolderText {
 
     private HolderText() {}
 
     /**
-     * Names somebody who holds or awaits a lock.
+     * Returns a description of a holder or waiter.
      *
      * @param holder as it named itself; the host and the process id are told apart if they can be
      * @param purpose what for; may be empty
@@ -29,7 +29,7 @@ public final class HolderText {
     }
 
     /**
-     * Says who holds a lock and for how long.
+     * Returns a description of the holders of a lock and how long they have held it.
      *
      * @param holders those who hold it
      * @return such as {@code held by web-2 (pid 811, backup.sh) for 12 s}; {@code not held}
@@ -49,7 +49,7 @@ public final class HolderText {
     }
 
     /**
-     * Writes the place in a line.
+     * Formats a queue position as an ordinal number.
      *
      * @param place from 1
      * @return such as {@code 1st}, {@code 2nd}, {@code 11th}

@@ -7,13 +7,13 @@ import java.util.Optional;
 public final class Json {
     private final StringBuilder text = new StringBuilder("{");
 
-    /** Begins an object. */
+    /** Creates an empty object. */
     public Json() {
         // It has no fields yet.
     }
 
     /**
-     * Adds a text.
+     * Adds a string field.
      *
      * @param name the name of the field
      * @param value the text
@@ -26,7 +26,7 @@ public final class Json {
     }
 
     /**
-     * Adds a number.
+     * Adds a number field.
      *
      * @param name the name of the field
      * @param value the number
@@ -39,7 +39,7 @@ public final class Json {
     }
 
     /**
-     * Adds a number that may be unknown: {@code null} then.
+     * Adds a number field, which is {@code null} if the value is empty.
      *
      * @param name the name of the field
      * @param value the number
@@ -52,7 +52,7 @@ public final class Json {
     }
 
     /**
-     * Adds a truth.
+     * Adds a boolean field.
      *
      * @param name the name of the field
      * @param value whether it is so
@@ -65,7 +65,7 @@ public final class Json {
     }
 
     /**
-     * Adds an array.
+     * Adds an array field.
      *
      * @param name the name of the field
      * @param objects what is in it, each as JSON
@@ -78,7 +78,7 @@ public final class Json {
     }
 
     /**
-     * Adds an object that may be missing: {@code null} then.
+     * Adds an object field, which is {@code null} if the value is empty.
      *
      * @param name the name of the field
      * @param object the object as JSON
@@ -115,7 +115,7 @@ public final class Json {
         text.append('"');
     }
 
-    /** Returns the object. */
+    /** Returns the object as JSON text. */
     @Override
     public String toString() {
         return text + "}";

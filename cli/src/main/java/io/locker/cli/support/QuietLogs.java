@@ -9,7 +9,8 @@ import java.util.logging.LogRecord;
 import java.util.logging.SimpleFormatter;
 
 /**
- * Keeps what the library logs about holds from the error stream: the command tells of a loss by itself, once.
+ * A logging configuration that suppresses the library's messages about holds, because the command reports a loss
+ * itself.
  *
  * <p>Java's logging makes one of these when something is logged first, which most commands never do. Loading it takes
  * longer than they do.

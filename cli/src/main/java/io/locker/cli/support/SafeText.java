@@ -1,6 +1,8 @@
 package io.locker.cli.support;
 
-/** Keeps text from other clients, such as names and reasons, from controlling a terminal or reordering a line. */
+/**
+ * Sanitizes text from other clients, such as names and reasons, so that it cannot control a terminal or reorder a line.
+ */
 public final class SafeText {
     private SafeText() {}
 

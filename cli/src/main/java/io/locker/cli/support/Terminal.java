@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams that people and scripts read: answers go to the output, all other words to the error stream, both in
- * UTF-8. On a terminal one line can be written over and over.
+ * The command's UTF-8 output streams: standard output for results, and standard error for all other messages. On a
+ * terminal, one line can be overwritten repeatedly.
  */
 public final class Terminal {
     private static final int DEFAULT_WIDTH = 80;
@@ -43,7 +43,7 @@ public final class Terminal {
     }
 
     /**
-     * Returns the stream for answers.
+     * Returns the stream for results.
      *
      * @return the output
      */
@@ -52,7 +52,7 @@ public final class Terminal {
     }
 
     /**
-     * Returns the stream for everything else.
+     * Returns the stream for diagnostics and progress messages.
      *
      * @return the error stream
      */
@@ -61,8 +61,8 @@ public final class Terminal {
     }
 
     /**
-     * Says something on the error stream, on a line of its own and with the program's name before it. What others have
-     * written, such as why they broke a lock, cannot make the terminal do anything.
+     * Prints a message on its own line to standard error, prefixed with the program's name. Text from other clients,
+     * such as the reason for breaking a lock, cannot control the terminal.
      *
      * @param sentence what to say
      */
@@ -75,7 +75,7 @@ public final class Terminal {
     }
 
     /**
-     * Says whether the error stream is a terminal. Only the launcher can find out.
+     * Returns whether standard error is a terminal. Only the launcher can find out.
      *
      * @return whether it is, as far as is known
      */
@@ -84,7 +84,7 @@ public final class Terminal {
     }
 
     /**
-     * Says whether a line of the error stream can be written over.
+     * Returns whether a line on standard error can be overwritten.
      *
      * @return whether {@link #rewrite} makes sense
      */
@@ -93,7 +93,7 @@ public final class Terminal {
     }
 
     /**
-     * Writes over the line last written.
+     * Overwrites the most recently written line.
      *
      * @param text the new line, cut to the width of the terminal
      */
@@ -104,15 +104,15 @@ public final class Terminal {
         ERR.flush();
     }
 
-    /** Takes away the line last written. */
+    /** Erases the most recently written line. */
     public static void erase() {
         ERR.print(ERASE_LINE);
         ERR.flush();
     }
 
     /**
-     * Says whether answers go to a terminal that shows colours, to somebody who wants them. Only the launcher can find
-     * out.
+     * Returns whether standard output is a terminal that supports colours, and the user has not disabled them. Only the
+     * launcher can find out.
      *
      * @return whether escape sequences make sense in {@link #out}
      */

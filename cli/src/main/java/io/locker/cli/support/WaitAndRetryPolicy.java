@@ -10,8 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a command waits, be it for a lock or for the backend, which may be restarting, electing a leader or overrun
- * by all the jobs that start at a full hour.
+ * The policy for how long a command waits for a lock or for the backend. The backend may be restarting, electing a
+ * leader, or overloaded by jobs that all start on the hour.
  */
 public final class WaitAndRetryPolicy {
     /** Without a limit, a command waits indefinitely for a lock, but not for a backend that may not exist. */
@@ -40,7 +40,7 @@ public final class WaitAndRetryPolicy {
     private long quietUntil = start;
 
     /**
-     * Begins to count.
+     * Creates a policy whose wait starts now.
      *
      * @param longest how long to wait; null for as long as it takes
      * @param isQuiet whether to say nothing meanwhile
@@ -55,7 +55,7 @@ public final class WaitAndRetryPolicy {
         this.isQuiet = isQuiet;
     }
 
-    /** Lets time pass between two attempts. */
+    /** A pause between two attempts. */
     @FunctionalInterface
     public interface Pause {
         /**
@@ -68,7 +68,7 @@ public final class WaitAndRetryPolicy {
     }
 
     /**
-     * Returns when the wait is over.
+     * Returns the deadline of the wait.
      *
      * @return the time on the clock of {@link System#nanoTime()}; null if it has no end
      */
@@ -77,7 +77,7 @@ public final class WaitAndRetryPolicy {
     }
 
     /**
-     * Asks the backend until it answers or the time is over.
+     * Calls the backend until it responds or the deadline passes.
      *
      * @param call what to ask; nothing is left behind when it fails
      * @param pause what to do between two attempts
@@ -129,7 +129,7 @@ public final class WaitAndRetryPolicy {
     }
 
     /**
-     * Says whether the backend may answer later although nobody mends anything.
+     * Returns whether a failure may be transient, so that a retry can succeed without intervention.
      *
      * @param failure what the backend or the way there failed with
      * @return whether to go on waiting
@@ -140,7 +140,7 @@ public final class WaitAndRetryPolicy {
     }
 
     /**
-     * Tells people why it takes so long, now and then.
+     * Reports the reason for the delay to the user, at a limited rate.
      *
      * @param sentence what goes on
      */

@@ -167,7 +167,7 @@ public final class FileGuard {
     }
 
     /**
-     * Forgets files whose token has not been raised recently, and removes what interrupted writers have left. The
+     * Forgets files whose token has not been raised recently, and removes the leftovers of interrupted writers. The
      * greatest token that was forgotten becomes the floor for all files that the guard does not know, so an older token
      * is still never accepted.
      *

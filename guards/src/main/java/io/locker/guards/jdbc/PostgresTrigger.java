@@ -12,8 +12,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * A PostgreSQL trigger that rejects every change to a table unless the transaction has shown a token that is not stale.
- * This includes manual changes, and changes by a program that forgot to check.
+ * A PostgreSQL trigger that rejects every change to a table unless the transaction has presented a token that is not
+ * stale. This includes manual changes, and changes by a program that forgot to check.
  *
  * <p>A transaction shows its token by {@link JdbcGuard#check}, by {@link #show}, or in SQL:
  *
@@ -33,10 +33,15 @@ public final class PostgresTrigger {
     /** The setting that carries the token of a transaction. */
     public static final String SETTING = "locker.token";
 
-    /** The SQLSTATE of a refusal because a later holder has accessed the resource. Nothing was changed. */
+    /**
+     * The SQLSTATE of a change that is rejected because a later holder has accessed the resource. Nothing was changed.
+     */
     public static final String STALE = "LK001";
 
-    /** The SQLSTATE of a refusal because no token was shown, or the table was to be truncated. Nothing was changed. */
+    /**
+     * The SQLSTATE of a rejected {@code TRUNCATE}, or of a change that is rejected because no token was presented.
+     * Nothing was changed.
+     */
     public static final String MISSING = "LK002";
 
     private static final Pattern NAME = Pattern.compile("[a-z_][a-z0-9_]{0,40}");
@@ -78,8 +83,8 @@ public final class PostgresTrigger {
     }
 
     /**
-     * Shows a token to the triggers for the rest of the current transaction, without a check at its beginning. This is
-     * for a role that may not use the guard's table. A token shown later replaces an earlier one.
+     * Presents a token to the triggers for the rest of the current transaction, without checking it first. This is for
+     * a role that may not use the guard's table. A token shown later replaces an earlier one.
      *
      * @param connection a connection in a transaction: not in auto-commit mode
      * @param token the token of the hold

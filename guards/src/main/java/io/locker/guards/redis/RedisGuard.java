@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A guard in Redis or Valkey: compares the token and runs a command in one script, so that no other command can
+ * A guard in Redis or Valkey that compares the token and runs a command in one script, so that no other command can
  * intervene.
  *
  * <p>It works with any client that can run a script, and depends on none:

@@ -18,7 +18,7 @@ import java.util.List;
 public record RedisScript(String text, String sha, List<String> keys, List<String> arguments) {
 
     /**
-     * Copies the components.
+     * Creates a script with copies of the given lists.
      *
      * @param text the script
      * @param sha the SHA-1 digest of the text in hexadecimal digits

@@ -9,8 +9,9 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
- * Combines two providers for a rolling deployment. A job runs only with both locks, so it excludes instances that use
- * only the old provider, and instances that use only the new one. The old lock is always taken first.
+ * A ShedLock provider that combines two others during a rolling deployment. A job runs only with both locks, so it
+ * excludes instances that use only the old provider, and instances that use only the new one. The old lock is always
+ * taken first.
  */
 public final class BridgeLockProvider implements ExtensibleLockProvider {
     private final LockProvider oldProvider;

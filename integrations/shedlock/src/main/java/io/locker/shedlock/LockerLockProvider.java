@@ -15,7 +15,8 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
- * Keeps ShedLock's locks in Locker. A job's lock has the job's name, {@linkplain LockName#encode encoded} if necessary.
+ * A ShedLock provider that stores its locks in Locker. A job's lock has the job's name, {@linkplain LockName#encode
+ * encoded} if necessary.
  *
  * <p>A running job keeps its lock for {@code lockAtMostFor}, even if its process pauses, loses the backend or closes
  * the client. {@link #withFastRecovery()} trades that for an earlier takeover after a crash. Failures of the backend

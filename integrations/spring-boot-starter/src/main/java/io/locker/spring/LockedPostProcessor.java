@@ -82,7 +82,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         return new DefaultPointcutAdvisor(ANNOTATED, advice);
     }
 
-    /** Advises the reference that a bean in a circular reference receives, so that there is only one proxy. */
+    /** Returns the early reference to a bean in a circular dependency, advised so that there is only one proxy. */
     @Override
     public Object getEarlyBeanReference(Object bean, String beanName) {
         Object result = advise(bean, beanName);

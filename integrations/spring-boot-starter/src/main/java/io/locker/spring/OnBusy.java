@@ -2,7 +2,7 @@ package io.locker.spring;
 
 import io.locker.api.LockTimeoutException;
 
-/** What a {@link Locked} method does if the lock is busy. A failure of the backend is always thrown. */
+/** The behaviour of a {@link Locked} method when the lock is busy. A failure of the backend is always thrown. */
 public enum OnBusy {
     /** Fails with a {@link LockTimeoutException}, which names the holder. */
     THROW,

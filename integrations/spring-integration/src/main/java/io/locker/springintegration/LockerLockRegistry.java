@@ -8,8 +8,8 @@ import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.ExpirableLockRegistry;
 
 /**
- * Keeps the locks of Spring Integration 7 in Locker. A lock's name is the prefix and the key's {@code toString()},
- * {@linkplain LockName#encode encoded} if necessary.
+ * A lock registry for Spring Integration 7 that stores its locks in Locker. A lock's name is the prefix and the key's
+ * {@code toString()}, {@linkplain LockName#encode encoded} if necessary.
  *
  * <p>A lock behaves like {@link io.locker.api.DistributedLock#asJucLock()}, and all locks that one registry returns for
  * a key count as the same lock. It is renewed until it is unlocked. A time to live, given at a thread's first entry, is

@@ -85,8 +85,8 @@ public final class TestLocker implements AutoCloseable {
     }
 
     /**
-     * Loses all holds of the code under test, as a long pause of its process would: the clock skips eight days. They
-     * are invalid when this returns.
+     * Expires all holds of the code under test by advancing the clock eight days, as if its process had paused. The
+     * holds are invalid when this method returns.
      */
     public void expireHolds() {
         advance(LEASE.plusDays(1));
@@ -103,7 +103,7 @@ public final class TestLocker implements AutoCloseable {
     }
 
     /**
-     * Delays each request about a lock. Heartbeats are not affected.
+     * Delays every lock request. Heartbeats are not affected.
      *
      * @param delay the delay; must not be negative
      */
@@ -111,12 +111,12 @@ public final class TestLocker implements AutoCloseable {
         store.delay(notNegative(delay));
     }
 
-    /** Fails each request about a lock with a {@link BackendUnavailableException}. Heartbeats are not affected. */
+    /** Fails every lock request with a {@link BackendUnavailableException}. Heartbeats are not affected. */
     public void refuseRequests() {
         store.refuse(true);
     }
 
-    /** Ends delays and refusals, and releases what {@link #holdElsewhere} took. */
+    /** Stops delaying and refusing requests, and releases the locks acquired by {@link #holdElsewhere}. */
     public void reset() {
         store.refuse(false);
         store.delay(Duration.ZERO);

@@ -4,7 +4,7 @@ import io.locker.Locker;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
 
-/** Import this into a Spring test to get a {@link TestLocker} bean, whose {@link Locker} replaces the starter's. */
+/** A Spring test configuration that provides a {@link TestLocker} bean, whose {@link Locker} replaces the starter's. */
 public final class TestLockerConfiguration {
     TestLockerConfiguration() {}
 

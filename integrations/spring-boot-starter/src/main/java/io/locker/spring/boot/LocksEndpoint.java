@@ -45,7 +45,7 @@ public final class LocksEndpoint {
         return page;
     }
 
-    /** Breaks a lock by force, and returns it as it was before. */
+    /** Breaks a lock by force, and returns its previous state. */
     @DeleteOperation
     public Map<String, Object> breakLock(String name, String reason) {
         try {
