@@ -13,14 +13,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waiting in tests: for a condition, never for a time, and never without a bound. Time for which the machine
+ * Utilities for waiting in tests, always for a condition and always with a timeout. Time for which the machine
  * {@linkplain PauseMeter stood still} does not count.
  */
 public final class Await {
-    /** What a test waits for something that should come soon, on a busy machine. */
+    /** The timeout for an event that should occur soon, even on a busy machine. */
     public static final Duration SOON = Duration.ofSeconds(20);
 
-    /** How long a test waits where it names no bound: enough for several JVMs to start on an overloaded machine. */
+    /** The default timeout, which is long enough for several JVMs to start on an overloaded machine. */
     public static final Duration EVENTUALLY = Duration.ofMinutes(1);
 
     /** A condition may be a question to a server, so whoever waits for long asks less often. */
@@ -30,12 +30,12 @@ public final class Await {
 
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
-    /** Something did not happen in time: what failed is the waiting, not what is checked. */
+    /** Thrown when a wait times out, as distinct from a failed check. */
     public static final class OutOfTime extends AssertionError {
         private static final long serialVersionUID = 1L;
 
         /**
-         * Says what did not happen in time.
+         * Creates an error with the given message and cause.
          *
          * @param message a sentence, and fields
          * @param cause what else is known
@@ -75,7 +75,7 @@ public final class Await {
     }
 
     /**
-     * Waits until a condition holds, for {@link #EVENTUALLY}.
+     * Waits up to {@link #EVENTUALLY} until a condition holds.
      *
      * @param what what is awaited, for the message
      * @param condition what must become true
@@ -86,7 +86,8 @@ public final class Await {
     }
 
     /**
-     * Watches that a condition holds all the time. Afterwards the time has passed on {@link PauseFreeTime} too.
+     * Asserts that a condition holds throughout the given period. Afterwards the time has passed on
+     * {@link PauseFreeTime} too.
      *
      * @param during how long to watch
      * @param what what must hold, for the message
@@ -105,7 +106,7 @@ public final class Await {
     }
 
     /**
-     * Watches that a hold stays valid that nobody takes away. That no heartbeat got through in time, because this
+     * Asserts that a hold stays valid throughout the given period. That no heartbeat got through in time, because this
      * process or the backend stood still, is {@link OutOfTime}; any other loss is a plain failure. For holds whose test
      * plants no fault.
      *
@@ -142,7 +143,7 @@ public final class Await {
     }
 
     /**
-     * Waits for a hold to end by its own time limit.
+     * Waits until a hold expires at its own time limit.
      *
      * @param hold the hold
      * @return how it was lost
@@ -157,7 +158,8 @@ public final class Await {
     }
 
     /**
-     * Requires that something has not taken too long. The bound is one that holds unless the machine stands still.
+     * Asserts that an operation has not exceeded a time limit. The bound is one that holds unless the machine stands
+     * still.
      *
      * @param begin when it began, by {@link System#nanoTime}
      * @param atMost how long it may take
@@ -175,7 +177,7 @@ public final class Await {
     }
 
     /**
-     * Requires that a lease cannot have run out. Unlike {@link #inTime}, this counts the time in which the machine
+     * Asserts that a lease cannot have expired yet. Unlike {@link #inTime}, this counts the time in which the machine
      * stood still, as the lease does.
      *
      * @param begin when its last renewal was sent, by {@link System#nanoTime}
@@ -188,7 +190,7 @@ public final class Await {
     }
 
     /**
-     * Requires that a lease cannot have run out on a given clock.
+     * Asserts that a lease cannot have expired yet on the given clock.
      *
      * @param clock the clock by which the lease ends
      * @param begin when its last renewal was sent, on that clock
@@ -206,7 +208,8 @@ public final class Await {
     }
 
     /**
-     * Lets time pass that the test itself is about, such as the length of a pause; never to wait for anything.
+     * Sleeps for a period that is part of the test scenario, such as the length of a pause. Do not use this method to
+     * wait for a condition.
      *
      * @param time how long
      */
@@ -218,7 +221,7 @@ public final class Await {
     }
 
     /**
-     * Waits for the outcome of something that runs elsewhere.
+     * Waits for the result of a future.
      *
      * @param future what is awaited
      * @param atMost after which time the test fails
@@ -244,7 +247,7 @@ public final class Await {
     }
 
     /**
-     * Waits for the outcome of something that runs elsewhere, for {@link #EVENTUALLY}.
+     * Waits up to {@link #EVENTUALLY} for the result of a future.
      *
      * @param future what is awaited
      * @param <T> what it results in

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says which known faults of lock systems a test would find. The ids are those of {@code docs/track-record.md}, which a
- * test compares with these annotations.
+ * Lists the known faults of lock systems that a test would detect. The ids are those of {@code docs/track-record.md},
+ * which a test compares with these annotations.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
 public @interface DetectsKnownFault {
 
     /**
-     * The ids.
+     * Returns the ids of the faults.
      *
      * @return one or more, such as {@code A10}
      */

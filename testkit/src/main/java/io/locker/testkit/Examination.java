@@ -13,13 +13,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a backend reports to {@code locker doctor}, in forms that a test can compare.
+ * The results that a backend reports to {@code locker doctor}, in forms that a test can compare.
  *
  * @param results the results
  * @param isSetUp whether a lock would create nothing that stays
  */
 public record Examination(List<Result> results, boolean isSetUp) {
-    /** A {@code TestCertificate} lasts 90 days, so it expires soon for a clock that is this far ahead. */
+    /** The clock offset at which a {@code TestCertificate}, which is valid for 90 days, is about to expire. */
     public static final Duration NEAR_EXPIRY = Duration.ofDays(85);
 
     /**

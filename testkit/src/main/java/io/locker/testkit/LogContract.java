@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * What every {@link LogBackend} promises, as tests.
+ * The contract tests that every {@link LogBackend} must pass.
  *
  * <p>A backend extends this class in its own tests and supplies the log.
  */
@@ -35,7 +35,7 @@ public abstract class LogContract {
     private LogSubject subject;
     private LogBackend log;
 
-    /** For the backend's own tests to extend. */
+    /** Constructor for subclasses to call. */
     protected LogContract() {}
 
     /** An empty log that several clients can open. */
@@ -54,7 +54,7 @@ public abstract class LogContract {
     }
 
     /**
-     * Makes an empty log.
+     * Creates an empty log.
      *
      * @return the log; closed by the suite
      * @throws Exception if it cannot be made, which fails the test

@@ -3,9 +3,8 @@ package io.locker.testkit;
 import java.time.Duration;
 
 /**
- * The signs of life that a test gives by hand for a session, and what may be checked because of them. Nothing is
- * promised of a session that was silent for its time to live: a check that fails then says only that the test was too
- * slow.
+ * The heartbeats that a test sends manually for a session, and the checks that depend on them. Nothing is promised of a
+ * session that was silent for its time to live: a check that fails then says only that the test was too slow.
  *
  * <p>Each sign counts from before it was sent. Not safe for use by several threads.
  */
@@ -15,7 +14,7 @@ public final class ManualHeartbeats {
     private Duration longestSilence = Duration.ZERO;
 
     /**
-     * Begins before the session is opened, which is its first sign of life.
+     * Creates an instance; call this before opening the session, which counts as the first heartbeat.
      *
      * @param timeToLive how long the session may be silent
      */
@@ -24,7 +23,7 @@ public final class ManualHeartbeats {
     }
 
     /**
-     * Gives a sign of life.
+     * Sends a heartbeat.
      *
      * @param sign sends it, awaits the answer, and checks what the answer must be while the session lives
      * @throws Await.OutOfTime a check failed, and the session had been silent for its time to live
@@ -36,7 +35,7 @@ public final class ManualHeartbeats {
     }
 
     /**
-     * Checks something that holds while the session lives.
+     * Checks a condition that must hold while the session is alive.
      *
      * @param alive the check, which fails by an {@link AssertionError}
      * @throws Await.OutOfTime it failed, and the session had been silent for its time to live

@@ -5,8 +5,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A clock that stops while this process {@linkplain PauseMeter stands still} or its timers fall behind, so that no
- * pause of the machine ends a lease. Use it only where the backend and all its clients share it: the clock of a server
+ * A clock that stops while this process is {@linkplain PauseMeter paused} or its timers fall behind, so that a pause of
+ * the machine cannot expire a lease. Use it only where the backend and all its clients share it: the clock of a server
  * goes on.
  */
 public final class PauseFreeTime implements TimeSource {

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Measures how long this process was kept from running: a thread that wants to wake up often notes how much too late it
- * did. Bounds of tests leave that time out, so that they are about Locker and not about the machine.
+ * Measures how long this process was paused, using a thread that wakes up frequently and records its delays. Bounds of
+ * tests leave that time out, so that they are about Locker and not about the machine.
  */
 public final class PauseMeter {
     private static final long PERIOD_NANOS = Duration.ofMillis(20).toNanos();
@@ -44,7 +44,7 @@ public final class PauseMeter {
         lastTick = new Tick(due - PERIOD_NANOS, due - PERIOD_NANOS);
     }
 
-    /** Starts to measure, unless that has begun. Pauses before the first use of this class are not known. */
+    /** Starts measuring, if not already started. Pauses before the first use of this class are not known. */
     public static void start() {
         // The initialization of this class starts the thread.
     }
@@ -86,7 +86,7 @@ public final class PauseMeter {
     }
 
     /**
-     * Returns for how long this process was kept from running.
+     * Returns how long this process has been paused since the given time.
      *
      * @param moment since when, by {@link System#nanoTime}
      * @return all pauses together, also one that just ends; zero if there was none worth noting

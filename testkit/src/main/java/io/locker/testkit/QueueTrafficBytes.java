@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The bytes between two clients and their store, in both directions, at a lock with a queue that both have seen. Each
+ * The number of bytes that two clients exchange with their store, for a lock whose queue both have already read. Each
  * figure is a median, so that heartbeats, polls and the preparing of statements do not count.
  *
  * @param arrival of one more ticket
@@ -27,7 +27,7 @@ public record QueueTrafficBytes(long arrival, long handOver, long poll, long fir
     private static final String LOCK = "queue-traffic";
 
     /**
-     * Measures.
+     * Measures the traffic for a queue of the given length.
      *
      * @param proxy what counts the bytes
      * @param address an empty store, behind the proxy

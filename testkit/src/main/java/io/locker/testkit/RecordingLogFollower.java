@@ -8,17 +8,17 @@ import io.locker.spi.LogBackend.Subscription;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers what a log delivers. */
+/** A follower that records the entries that a log delivers. */
 public final class RecordingLogFollower implements Follower, AutoCloseable {
     private final List<Entry> entries = new CopyOnWriteArrayList<>();
     private final List<BackendUnavailableException> ends = new CopyOnWriteArrayList<>();
     private volatile Subscription subscription = () -> {};
 
-    /** Makes one that follows nothing yet. */
+    /** Creates a recorder that does not follow a log yet. */
     public RecordingLogFollower() {}
 
     /**
-     * Makes one that follows a log until it is closed.
+     * Creates a recorder that follows a log until it is closed.
      *
      * @param log the log
      * @param from the first index to deliver
@@ -41,7 +41,7 @@ public final class RecordingLogFollower implements Follower, AutoCloseable {
     }
 
     /**
-     * Returns what was delivered.
+     * Returns the delivered entries.
      *
      * @return the entries, in order; grows
      */
@@ -50,7 +50,7 @@ public final class RecordingLogFollower implements Follower, AutoCloseable {
     }
 
     /**
-     * Returns why the delivery ended, each time.
+     * Returns the reason for each end of delivery.
      *
      * @return the reasons; grows
      */
@@ -59,7 +59,7 @@ public final class RecordingLogFollower implements Follower, AutoCloseable {
     }
 
     /**
-     * Returns what was delivered.
+     * Returns the texts of the delivered entries.
      *
      * @return the texts of the entries, in order
      */
@@ -68,7 +68,7 @@ public final class RecordingLogFollower implements Follower, AutoCloseable {
     }
 
     /**
-     * Waits for entries.
+     * Waits until the given number of entries have been delivered.
      *
      * @param count how many in all
      */
@@ -81,7 +81,7 @@ public final class RecordingLogFollower implements Follower, AutoCloseable {
         Await.until("the follower is told", () -> !ends.isEmpty());
     }
 
-    /** Follows no longer what it was made to follow. */
+    /** Stops following the log. */
     @Override
     public void close() {
         subscription.close();

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What every {@link ServiceConnector} promises, as tests.
+ * The contract tests that every {@link ServiceConnector} must pass.
  *
  * <p>A service extends this class in its own tests and supplies the way to it.
  */
@@ -57,7 +57,7 @@ public abstract class ServiceContract {
     ManualServiceClient a;
     ManualServiceClient b;
 
-    /** For the service's own tests to extend. */
+    /** Constructor for subclasses to call. */
     protected ServiceContract() {}
 
     /** A service that several clients can open. One test may find there what is left of others. */
@@ -76,8 +76,8 @@ public abstract class ServiceContract {
     }
 
     /**
-     * Supplies the service for one test: a new one, or one that tests share. Each test has names and sessions of its
-     * own, and ends its sessions.
+     * Returns the service for one test, which may be new or shared between tests. Each test has names and sessions of
+     * its own, and ends its sessions.
      *
      * @return the service; closed by the suite
      * @throws Exception if it cannot be made, which fails the test

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What a store behind a network promises when real connections are cut, frozen or shared by many threads. */
+/** The contract tests for a networked store whose connections are cut, frozen or shared by many threads. */
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class StoreConnectionContract {
     private static final LockName NAME = new LockName("orders");
@@ -48,11 +48,11 @@ public abstract class StoreConnectionContract {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    /** For the backend's own tests to extend. */
+    /** Constructor for subclasses to call. */
     protected StoreConnectionContract() {}
 
     /**
-     * Returns the store of this test, which is empty at first.
+     * Returns the address of this test's store, which is initially empty.
      *
      * @return its address; the test is skipped unless that has one server, on the loopback address
      */

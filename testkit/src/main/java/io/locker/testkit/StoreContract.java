@@ -5,18 +5,18 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * What every {@link io.locker.spi.StoreBackend} promises, as tests.
+ * The contract tests that every {@link io.locker.spi.StoreBackend} must pass.
  *
  * <p>A backend extends this class in its own tests and supplies the store.
  */
 @Execution(ExecutionMode.CONCURRENT)
 public abstract class StoreContract {
 
-    /** For the backend's own tests to extend. */
+    /** Constructor for subclasses to call. */
     protected StoreContract() {}
 
     /**
-     * Makes an empty store.
+     * Creates an empty store.
      *
      * @return the store; closed by the suite
      * @throws Exception if it cannot be made, which fails the test

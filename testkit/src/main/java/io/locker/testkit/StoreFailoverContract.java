@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a replicated store promises when its leader is killed or frozen while clients contend for a lock. */
+/** The contract tests for a replicated store whose leader is killed or frozen while clients contend for a lock. */
 public abstract class StoreFailoverContract {
     private static final Duration LEASE = Duration.ofSeconds(4);
     private static final Duration RECOVERY = LEASE.plusSeconds(2);
@@ -44,7 +44,7 @@ public abstract class StoreFailoverContract {
     private final List<List<FaultProxy>> proxies = new ArrayList<>();
     private volatile boolean ending;
 
-    /** For the backend's own tests to extend. */
+    /** Constructor for subclasses to call. */
     protected StoreFailoverContract() {}
 
     /**

@@ -7,15 +7,15 @@ import java.time.Duration;
 public interface StoreSubject extends AutoCloseable {
 
     /**
-     * Opens a client that shares nothing with the others but the store. The suite closes it before the subject.
+     * Opens a client that shares only the store with other clients. The suite closes it before the subject.
      *
      * @return the client
      */
     StoreBackend open();
 
     /**
-     * Lets time pass for the store and for all clients: moves a clock, or waits. What was due meanwhile has happened or
-     * happens soon.
+     * Advances time for the store and all clients, by moving a clock or by waiting. What was due meanwhile has happened
+     * or happens soon.
      *
      * @param time how long
      */

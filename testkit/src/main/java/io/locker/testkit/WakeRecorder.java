@@ -9,13 +9,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Remembers what a session was woken for. */
+/** A listener that records the wake-ups of a session. */
 public final class WakeRecorder implements WakeListener {
     private final Queue<LockName> names = new ConcurrentLinkedQueue<>();
     private final Queue<CarriedRecord> carried = new ConcurrentLinkedQueue<>();
     private final AtomicInteger gaps = new AtomicInteger();
 
-    /** Makes a recorder that heard nothing yet. */
+    /** Creates an empty recorder. */
     public WakeRecorder() {}
 
     @Override
@@ -44,7 +44,7 @@ public final class WakeRecorder implements WakeListener {
     }
 
     /**
-     * Says whether a wake-up came.
+     * Returns whether a wake-up has arrived for the given lock.
      *
      * @param name for which lock
      * @return whether it came at least once
@@ -54,7 +54,7 @@ public final class WakeRecorder implements WakeListener {
     }
 
     /**
-     * Counts the wake-ups.
+     * Returns the number of wake-ups received.
      *
      * @return how many came, for whichever locks
      */
@@ -63,7 +63,7 @@ public final class WakeRecorder implements WakeListener {
     }
 
     /**
-     * Counts the times that wake-ups may have been lost.
+     * Returns the number of times that wake-ups may have been lost.
      *
      * @return how many
      */

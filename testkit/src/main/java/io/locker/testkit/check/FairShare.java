@@ -5,13 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Checks that of many who ask all the time nobody is starved. */
+/** Checks that no contending caller is starved. */
 public final class FairShare {
 
     private FairShare() {}
 
     /**
-     * Checks that each had at least a part of the share that would be its own if all had the same.
+     * Checks that each caller received at least the given fraction of an equal share of the holds.
      *
      * @param holds all holds of one lock
      * @param who all that took part, also those that never held; as in {@link ObservedHold#who()}

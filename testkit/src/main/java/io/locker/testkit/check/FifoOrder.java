@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Checks that waiters are served in the order in which they came.
+ * Checks that waiters are served in order of arrival.
  *
  * <p>A grant <i>overtakes</i> a waiter if it was asked for after the waiter was known to stand in the queue, and given
  * before the waiter's. Between processes a bounded number of that is allowed, because a process may hand a lock on
@@ -37,7 +37,7 @@ public final class FifoOrder {
     }
 
     /**
-     * Returns how often the unluckiest waiter was overtaken.
+     * Returns the maximum number of times that any waiter was overtaken.
      *
      * @param holds all holds of one lock
      * @return the greatest number of grants that overtook one waiter

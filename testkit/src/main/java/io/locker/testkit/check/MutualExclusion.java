@@ -10,9 +10,9 @@ public final class MutualExclusion {
     private MutualExclusion() {}
 
     /**
-     * Checks what the fenced resource let in: no older token after a newer one, and nobody between the coming and the
-     * going of another with the same right to be alone. A holder that went away without a word is no violation; that it
-     * came back after a newer one is.
+     * Checks that the fenced resource accepted no older token after a newer one, and no token from two different
+     * holders. A holder that disappears without leaving is not a violation, unless it is accepted again after a newer
+     * holder.
      *
      * @param accesses all accesses to the resource of one exclusive lock
      * @return the violations; empty if there are none
@@ -40,8 +40,8 @@ public final class MutualExclusion {
     }
 
     /**
-     * Checks that nobody came while another was still inside, by the resource's own order. Stricter than
-     * {@link #atResource}: only for runs in which nobody is killed or paused past its lease.
+     * Checks that no holder accessed the resource while another was using it, in the order that the resource recorded.
+     * Stricter than {@link #atResource}: only for runs in which nobody is killed or paused past its lease.
      *
      * @param accesses all accesses to the resource of one exclusive lock
      * @return the violations; empty if there are none
@@ -63,7 +63,7 @@ public final class MutualExclusion {
     }
 
     /**
-     * Checks the holders' own records: no two holds in modes that conflict overlapped in time. What a holder saw lies
+     * Checks the holders' own records for holds in conflicting modes that overlapped in time. What a holder saw lies
      * within what it had, so an overlap here is one in truth.
      *
      * @param holds all holds of one lock

@@ -3,7 +3,7 @@ package io.locker.testkit.check;
 import io.locker.api.LockMode;
 
 /**
- * One hold as its holder saw it.
+ * A hold as observed by its holder.
  *
  * @param who the process and, after a slash, the thread; no blanks
  * @param mode in which mode
@@ -14,7 +14,7 @@ import io.locker.api.LockMode;
 public record ObservedHold(String who, LockMode mode, int permits, long token, Times times) {
 
     /**
-     * The moments in the life of a hold, in nanoseconds of the shared monotonic clock.
+     * The timestamps of a hold, in nanoseconds of the shared monotonic clock.
      *
      * @param asked just before the call that asked for it
      * @param queued from when on it counts as standing in the queue
@@ -24,7 +24,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     public record Times(long asked, long queued, long granted, long released) {
 
         /**
-         * Checks that the moments are in order.
+         * Checks that the timestamps are in order.
          *
          * @param asked as above
          * @param queued as above
@@ -40,7 +40,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     }
 
     /**
-     * Returns which process held.
+     * Returns the name of the holder's process.
      *
      * @return what stands before the slash
      */
@@ -50,7 +50,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     }
 
     /**
-     * Returns the hold as one line of text without a line end.
+     * Returns the hold as one line of text, without a line terminator.
      *
      * @return the fields, separated by blanks
      */
@@ -60,7 +60,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     }
 
     /**
-     * Reads what {@link #encode()} wrote.
+     * Parses a line produced by {@link #encode()}.
      *
      * @param line one line
      * @return the hold

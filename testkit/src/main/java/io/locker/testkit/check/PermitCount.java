@@ -4,13 +4,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Checks that a semaphore never has more permits out than there are. */
+/** Checks that the permits held on a semaphore never exceed its limit. */
 public final class PermitCount {
 
     private PermitCount() {}
 
     /**
-     * Checks the holders' own records. What a holder saw lies within what it had, so an excess here is one in truth.
+     * Checks the holders' own records against the limit. What a holder saw lies within what it had, so an excess here
+     * is one in truth.
      *
      * @param holds all holds of one semaphore
      * @param limit how many permits there are

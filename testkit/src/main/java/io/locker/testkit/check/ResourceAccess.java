@@ -1,7 +1,7 @@
 package io.locker.testkit.check;
 
 /**
- * One access to a fenced resource, as the resource saw it.
+ * An access to a fenced resource, as recorded by the resource.
  *
  * @param sequence its place in the order of all accesses, from 1
  * @param token the fencing token that came with it
@@ -11,7 +11,7 @@ package io.locker.testkit.check;
  */
 public record ResourceAccess(long sequence, long token, String who, Kind kind, boolean accepted) {
 
-    /** What an access does. */
+    /** The kind of an access. */
     public enum Kind {
         /** The holder begins to use the resource. */
         ENTER,
@@ -22,7 +22,7 @@ public record ResourceAccess(long sequence, long token, String who, Kind kind, b
     }
 
     /**
-     * Returns the access as one line of text without a line end.
+     * Returns the access as one line of text, without a line terminator.
      *
      * @return the fields, separated by blanks
      */
@@ -31,7 +31,7 @@ public record ResourceAccess(long sequence, long token, String who, Kind kind, b
     }
 
     /**
-     * Reads what {@link #encode()} wrote.
+     * Parses a line produced by {@link #encode()}.
      *
      * @param line one line
      * @return the access

@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Checks that of two grants which exclude each other the later has the greater token. */
+/** Checks that the later of two conflicting grants has the greater token. */
 public final class TokenOrder {
 
     private TokenOrder() {}
 
     /**
-     * Checks the holders' own records. Holds that do not exclude each other may have tokens in any order.
+     * Checks the token order in the holders' own records. Holds that do not exclude each other may have tokens in any
+     * order.
      *
      * @param holds all holds of one lock
      * @return the violations; empty if there are none
@@ -39,9 +40,10 @@ public final class TokenOrder {
     }
 
     /**
-     * Checks the order where a server may have forgotten a grant that it told. Until the forgotten holder's process
-     * hears of it, it passes the lock on from one of its threads to the next. That is the old grant, which goes on: so
-     * hand-overs are compared with each other, and grants with all that was given back before them.
+     * Checks the token order for a run in which a server may have lost a grant that it had reported. Until the
+     * forgotten holder's process hears of it, it passes the lock on from one of its threads to the next. That is the
+     * old grant, which goes on: so hand-overs are compared with each other, and grants with all that was given back
+     * before them.
      *
      * @param holds all holds of one exclusive lock
      * @return the violations; empty if there are none
@@ -88,7 +90,7 @@ public final class TokenOrder {
     }
 
     /**
-     * Checks tokens that were given one after the other.
+     * Checks that consecutively issued tokens increase.
      *
      * @param tokens the tokens, in the order of their grants
      * @return the violations; empty if there are none

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Compares what a module offers to programs with its {@code api.txt}, so that every change shows in the diff.
+ * A test that compares a module's public API with its {@code api.txt}, so that every change shows in the diff.
  *
  * <p>The file lists the address schemes of the module's backends, and the types that the subclass names. Types that are
  * public only because another package needs them are left out. With {@code -Dapi.update}, the test rewrites the file.

@@ -29,7 +29,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /**
- * A fixture that the code of a release wrote, with that release's own report of the locks in it, {@code locks.txt}.
+ * A fixture written by a released version, together with that version's report of its locks in {@code locks.txt}.
  * {@code .ci/released-data} creates the fixtures.
  *
  * <p>The checks compare what is stored, and ignore expiry, so they do not depend on today's date.
@@ -88,8 +88,8 @@ public record ReleasedData(Path directory) {
     }
 
     /**
-     * Asserts the same for a store that was loaded from {@link #values()}. Loading assigns new revisions, and tokens
-     * derive from revisions, so the check uses the original ones.
+     * Asserts that a store loaded from {@link #values()} contains exactly the locks that the release reported. Loading
+     * assigns new revisions, and tokens derive from revisions, so the check uses the original ones.
      */
     public void assertMatches(StoreBackend store, Function<LockName, String> keyOfLock) throws IOException {
         Map<String, Long> revisions =
@@ -101,7 +101,7 @@ public record ReleasedData(Path directory) {
         });
     }
 
-    /** Asserts that some records contain exactly the locks that the release reported. */
+    /** Asserts that the given records contain exactly the locks that the release reported. */
     public void assertMatches(List<LockName> names, Function<LockName, LockRecord> records) throws IOException {
         assertReported(names.stream()
                 .map(name -> DecodedRecord.of(name, records.apply(name), Set.of(), StateMachineLimits.defaults()))

@@ -26,11 +26,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 public abstract class LockContract {
     private ContractFixture fixture;
 
-    /** Makes the suite. */
+    /** Constructor for subclasses to call. */
     protected LockContract() {}
 
     /**
-     * Makes an empty backend for one test.
+     * Creates an empty backend for one test.
      *
      * @return the subject, closed after the test
      * @throws Exception if it cannot be made, which fails the test

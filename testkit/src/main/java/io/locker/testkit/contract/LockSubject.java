@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A backend, made for one test: empty at first, with the means to open clients and to harm them.
+ * An initially empty backend for one test, with methods to open clients and inject faults into them.
  *
  * <p>What a subject is not able to do it says by {@link #faults()}, {@link #address()} and {@link #leftovers()}; the
  * tests that need it are then skipped, with the reason.
@@ -18,7 +18,7 @@ import java.util.Set;
 public interface LockSubject extends AutoCloseable {
 
     /**
-     * Opens a client, as another process would have it: with nothing in common with the other clients but the backend.
+     * Opens a client that shares only the backend with other clients, as if it ran in another process.
      *
      * @param options how the client works
      * @return the client and the means to harm it; closed by the suite
@@ -26,7 +26,7 @@ public interface LockSubject extends AutoCloseable {
     Client open(LockerOptions options);
 
     /**
-     * Says which harm this subject is able to do to a client.
+     * Returns the faults that this subject can inject into a client.
      *
      * @return the kinds of harm
      */
@@ -40,13 +40,13 @@ public interface LockSubject extends AutoCloseable {
     Optional<String> address();
 
     /**
-     * Says what the backend still keeps, whatever it is: locks, sessions, wake-ups.
+     * Returns everything that the backend still stores, such as locks, sessions and wake-ups.
      *
      * @return one entry each; empty if the subject is not able to look
      */
     Optional<List<String>> leftovers();
 
-    /** Gives the backend back, with everything in it. */
+    /** Disposes of the backend and all its data. */
     @Override
     void close();
 

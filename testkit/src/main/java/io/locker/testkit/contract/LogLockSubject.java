@@ -24,14 +24,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * The subject for any {@link LogBackend} and {@link PartitionedLog}: each client reaches the log through a gate at
- * which harm is done.
+ * The subject for any {@link LogBackend} or {@link PartitionedLog}, with a fault injector between each client and the
+ * log.
  */
 public class LogLockSubject implements LockSubject {
     private final Function<LockerOptions, PartitionedLog> opener;
 
     /**
-     * Makes a subject of a log.
+     * Creates a subject for a log.
      *
      * @param opener opens one more connection to the same log, for a client with these options
      */
@@ -44,7 +44,7 @@ public class LogLockSubject implements LockSubject {
     }
 
     /**
-     * Makes a subject of a log in partitions.
+     * Creates a subject for a partitioned log.
      *
      * @param logs opens one more connection to the same logs
      * @return the subject
@@ -75,7 +75,7 @@ public class LogLockSubject implements LockSubject {
         return new Client(Locker.using(PartitionedLog.of(gated), options.withTime(time)), first.faults());
     }
 
-    /** A log has no wake-ups that could be lost. */
+    /** Returns the supported faults, which exclude lost wake-ups because a log has none. */
     @Override
     public final Set<Fault> faults() {
         return EnumSet.complementOf(EnumSet.of(Fault.LOST_WAKE_UPS));
@@ -86,7 +86,7 @@ public class LogLockSubject implements LockSubject {
         return Optional.empty();
     }
 
-    /** Names the locks that are not idle and the sessions that are open, as a newcomer finds them. */
+    /** Returns the non-idle locks and the open sessions, as a new participant sees them. */
     @Override
     public Optional<List<String>> leftovers() {
         List<String> left = new ArrayList<>();

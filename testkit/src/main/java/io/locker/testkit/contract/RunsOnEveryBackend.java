@@ -7,14 +7,15 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a part of the contract, or one of its tests, in which the backend itself may be wrong: who gets the lock, what
- * becomes of the dead, other processes, many clients at once. It runs on each {@link RunsReducedContract}.
+ * Marks a part of the contract, or one of its tests, that can reveal a defect in the backend itself. Such tests cover
+ * grants, expired sessions, other processes and many concurrent clients, and also run on each
+ * {@link RunsReducedContract}.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag(RunsOnEveryBackend.TAG)
 public @interface RunsOnEveryBackend {
 
-    /** What JUnit calls such tests. */
+    /** The JUnit tag of these tests. */
     String TAG = "every-backend";
 }

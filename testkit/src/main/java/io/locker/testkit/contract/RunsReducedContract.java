@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Marks the contract on a backend of a kind (store, log or service) of which another one passes it whole: of the
- * contract only {@link RunsOnEveryBackend} runs here. The rest is about what all backends of the kind share, the client
- * and its protocol. With {@code -Dtest.full=true} everything runs.
+ * Marks a backend's contract test that runs only the {@link RunsOnEveryBackend} tests, because another backend of the
+ * same kind (store, log or service) runs the full contract. The other tests cover the client and its protocol, which
+ * all backends of the kind share. With {@code -Dtest.full=true}, all tests run.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -23,17 +23,17 @@ public @interface RunsReducedContract {
     String PROCESSES = "processes";
 
     /**
-     * Whether all tests with processes run here too. No other process reaches a backend in memory, so one further
-     * backend has to pass them.
+     * Returns whether all tests that start processes also run on this backend. No other process reaches a backend in
+     * memory, so one further backend has to pass them.
      *
      * @return whether they do
      */
     boolean withProcesses() default false;
 
-    /** Decides about each test. */
+    /** The condition that decides whether each test runs. */
     final class Condition implements ExecutionCondition {
 
-        /** Made by JUnit. */
+        /** Creates the condition; called by JUnit. */
         Condition() {}
 
         @Override

@@ -12,14 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * The subject for any {@link ServiceConnector}: each client reaches the service through a gate at which harm is done.
- */
+/** The subject for any {@link ServiceConnector}, with a fault injector between each client and the service. */
 public class ServiceLockSubject implements LockSubject {
     private final Function<LockerOptions, ServiceConnector> opener;
 
     /**
-     * Makes a subject of a service.
+     * Creates a subject for a service.
      *
      * @param opener opens the same service once more, for a client with these options
      */
@@ -34,7 +32,9 @@ public class ServiceLockSubject implements LockSubject {
         return new Client(Locker.using(service, options.withTime(time)), service.faults());
     }
 
-    /** A service has no wake-ups that could be lost without the line. */
+    /**
+     * Returns the supported faults, which exclude lost wake-ups because a service loses them only with the connection.
+     */
     @Override
     public final Set<Fault> faults() {
         return EnumSet.complementOf(EnumSet.of(Fault.LOST_WAKE_UPS));
@@ -45,7 +45,7 @@ public class ServiceLockSubject implements LockSubject {
         return Optional.empty();
     }
 
-    /** A subject that can look into the service says what it keeps. */
+    /** Returns an empty result, unless overridden by a subject that can inspect the service. */
     @Override
     public Optional<List<String>> leftovers() {
         return Optional.empty();

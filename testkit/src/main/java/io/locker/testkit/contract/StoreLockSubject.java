@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The subject for any {@link StoreBackend}: each client reaches the store through a gate at which harm is done. */
+/** The subject for any {@link StoreBackend}, with a fault injector between each client and the store. */
 public class StoreLockSubject implements LockSubject {
     private static final int MANY = 1000;
 
     private final Function<LockerOptions, StoreBackend> opener;
 
     /**
-     * Makes a subject of a store.
+     * Creates a subject for a store.
      *
      * @param opener opens one more connection to the same store, for a client with these options
      */
@@ -45,7 +45,7 @@ public class StoreLockSubject implements LockSubject {
         return Optional.empty();
     }
 
-    /** Names the locks that have a document or requests; a subject that can also count sessions adds them. */
+    /** Returns the locks that have a document or requests; a subclass that can count sessions also returns those. */
     @Override
     public Optional<List<String>> leftovers() {
         try (StoreBackend store = opener.apply(LockerOptions.defaults())) {

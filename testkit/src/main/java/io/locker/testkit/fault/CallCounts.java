@@ -1,7 +1,7 @@
 package io.locker.testkit.fault;
 
 /**
- * How many calls a client has made to its backend, whether they succeeded or not.
+ * The numbers of calls that a client has made to its backend, including failed calls.
  *
  * @param reads looks at a lock
  * @param writes posts and swaps of a lock
@@ -11,7 +11,7 @@ package io.locker.testkit.fault;
 public record CallCounts(long reads, long writes, long beats, long others) {
 
     /**
-     * Returns the round trips that concern locks: reads and writes.
+     * Returns the number of round trips for locks, which is the sum of reads and writes.
      *
      * @return their number
      */
@@ -20,7 +20,7 @@ public record CallCounts(long reads, long writes, long beats, long others) {
     }
 
     /**
-     * Returns what was added since an earlier count.
+     * Returns the difference between these counts and earlier ones.
      *
      * @param before the earlier count
      * @return the difference

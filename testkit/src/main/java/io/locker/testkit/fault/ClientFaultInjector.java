@@ -2,43 +2,45 @@ package io.locker.testkit.fault;
 
 import java.time.Duration;
 
-/** What a test can do to one client of a backend. All methods may be called from any thread. */
+/** Injects faults into one client of a backend. All methods may be called from any thread. */
 public interface ClientFaultInjector {
 
     /** Cuts the client off: its calls fail at once, and no wake-up arrives. */
     void cutOff();
 
-    /** Ends {@link #cutOff()}: calls get through again, and the client is told that wake-ups may have been lost. */
+    /**
+     * Ends {@link #cutOff()}, so that calls succeed again, and notifies the client that wake-ups may have been lost.
+     */
     void reconnect();
 
     /**
-     * Stops the client as if its process was stopped: its timers do not run, its calls do not return, its clock goes
-     * on.
+     * Pauses the client as if its process were stopped: its timers do not run and its calls do not return, but its
+     * clock keeps running.
      */
     void pause();
 
-    /** Like {@link #pause()}, and its monotonic clock stands still as well, as on a machine that sleeps. */
+    /** Pauses the client like {@link #pause()} and also stops its monotonic clock, as on a suspended machine. */
     void sleep();
 
-    /** Ends {@link #pause()} and {@link #sleep()}: everything that was held up happens now. */
+    /** Ends {@link #pause()} or {@link #sleep()}, and runs everything that was delayed. */
     void resume();
 
     /**
-     * Loses all wake-ups, or no longer.
+     * Sets whether all wake-ups are dropped.
      *
      * @param drop whether to lose them
      */
     void dropWakeUps(boolean drop);
 
     /**
-     * Carries out the next writes of locks and lets the client not know: they end with an unknown outcome.
+     * Applies the next lock writes but drops their responses, so that they fail with an unknown outcome.
      *
      * @param count how many
      */
     void loseReplies(int count);
 
     /**
-     * Ends the next writes of locks with an unknown outcome at once and carries them out later, if they still can be.
+     * Fails the next lock writes immediately with an unknown outcome, and applies them later if still possible.
      *
      * @param count how many
      * @param by how much later
@@ -46,7 +48,7 @@ public interface ClientFaultInjector {
     void delayWrites(int count, Duration by);
 
     /**
-     * Says whether a write that was {@linkplain #delayWrites delayed} is still to be carried out.
+     * Returns whether a {@linkplain #delayWrites delayed} write is still pending.
      *
      * @return false unless overridden
      */
@@ -55,21 +57,21 @@ public interface ClientFaultInjector {
     }
 
     /**
-     * Makes every call take at least this long, after the backend has carried it out.
+     * Delays the response to every call by at least the given time, after the backend has executed the call.
      *
      * @param by how long; zero for no delay
      */
     void delayReplies(Duration by);
 
     /**
-     * Lets the next heartbeats fail before they reach the backend.
+     * Fails the next heartbeats before they reach the backend.
      *
      * @param count how many
      */
     void failBeats(int count);
 
     /**
-     * Counts the calls that the client has made.
+     * Returns the numbers of calls that the client has made.
      *
      * @return the calls until now
      */

@@ -1,23 +1,26 @@
 package io.locker.testkit.fault;
 
-/** A kind of harm, so that a subject can say which it is able to do. */
+/** A kind of fault that a subject may be able to inject. */
 public enum Fault {
-    /** {@link ClientFaultInjector#cutOff()} and {@link ClientFaultInjector#reconnect()}. */
+    /**
+     * A disconnection, injected by {@link ClientFaultInjector#cutOff()} and ended by
+     * {@link ClientFaultInjector#reconnect()}.
+     */
     CUT_OFF,
     /**
-     * {@link ClientFaultInjector#pause()}, {@link ClientFaultInjector#sleep()} and
+     * A pause, injected by {@link ClientFaultInjector#pause()} or {@link ClientFaultInjector#sleep()} and ended by
      * {@link ClientFaultInjector#resume()}.
      */
     PAUSE,
-    /** {@link ClientFaultInjector#dropWakeUps(boolean)}. */
+    /** Lost wake-ups, injected by {@link ClientFaultInjector#dropWakeUps(boolean)}. */
     LOST_WAKE_UPS,
-    /** {@link ClientFaultInjector#loseReplies(int)}. */
+    /** Lost responses, injected by {@link ClientFaultInjector#loseReplies(int)}. */
     LOST_REPLIES,
-    /** {@link ClientFaultInjector#delayWrites(int, java.time.Duration)}. */
+    /** Delayed writes, injected by {@link ClientFaultInjector#delayWrites(int, java.time.Duration)}. */
     LATE_WRITES,
-    /** {@link ClientFaultInjector#delayReplies(java.time.Duration)}. */
+    /** Delayed responses, injected by {@link ClientFaultInjector#delayReplies(java.time.Duration)}. */
     SLOW_REPLIES,
-    /** {@link ClientFaultInjector#failBeats(int)}. */
+    /** Failed heartbeats, injected by {@link ClientFaultInjector#failBeats(int)}. */
     FAILED_BEATS,
     /** {@link ClientFaultInjector#calls()}. */
     COUNTED_CALLS

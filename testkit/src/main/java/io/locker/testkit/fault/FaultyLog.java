@@ -11,7 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A log as one client reaches it, through a gate at which a test can do harm. */
+/** A wrapper around one client's log that lets a test inject faults. */
 public final class FaultyLog implements LogBackend {
     private static final Pattern CLAIMS =
             Pattern.compile("(acquire|withdraw|release|let-go|convert|settle|attach|break) ");
@@ -21,7 +21,7 @@ public final class FaultyLog implements LogBackend {
     private final List<FaultyFollower> followers = new CopyOnWriteArrayList<>();
 
     /**
-     * Puts the gate before a log.
+     * Creates a wrapper around a log.
      *
      * @param inner the log, opened for one client
      * @param time the client's clock, which is held up together with the client
@@ -37,7 +37,7 @@ public final class FaultyLog implements LogBackend {
     }
 
     /**
-     * Puts the same gate before another partition.
+     * Wraps another partition with the same fault injector.
      *
      * @param other the partition, opened for the same client
      * @return the partition behind the gate of this log
@@ -47,7 +47,7 @@ public final class FaultyLog implements LogBackend {
     }
 
     /**
-     * Returns the means to harm the client.
+     * Returns the client's fault injector.
      *
      * @return the same one each time
      */

@@ -12,14 +12,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** A lock service as one client reaches it, through a gate at which a test can do harm. */
+/** A wrapper around one client's lock service that lets a test inject faults. */
 public final class FaultyService implements ServiceConnector {
     private final ServiceConnector inner;
     private final FaultyCalls gate;
     private final List<FaultyConnection> connections = new CopyOnWriteArrayList<>();
 
     /**
-     * Puts the gate before a service.
+     * Creates a wrapper around a service.
      *
      * @param inner the service, opened for one client
      * @param time the client's clock, which is held up together with the client
@@ -31,7 +31,7 @@ public final class FaultyService implements ServiceConnector {
     }
 
     /**
-     * Returns the means to harm the client.
+     * Returns the client's fault injector.
      *
      * @return the same one each time
      */

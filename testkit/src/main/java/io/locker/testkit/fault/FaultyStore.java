@@ -12,14 +12,14 @@ import io.locker.testkit.fault.FaultyCalls.CallType;
 import java.util.List;
 import java.util.Set;
 
-/** A store as one client reaches it, through a gate at which a test can do harm. */
+/** A wrapper around one client's store that lets a test inject faults. */
 public final class FaultyStore implements StoreBackend {
     private final StoreBackend inner;
     private final FaultyCalls gate;
     private final StoreSessions sessions;
 
     /**
-     * Puts the gate before a store.
+     * Creates a wrapper around a store.
      *
      * @param inner the store, opened for one client
      * @param time the client's clock, which is held up together with the client
@@ -31,7 +31,7 @@ public final class FaultyStore implements StoreBackend {
     }
 
     /**
-     * Returns the means to harm the client.
+     * Returns the client's fault injector.
      *
      * @return the same one each time
      */

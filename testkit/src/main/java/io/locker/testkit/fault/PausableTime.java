@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * A clock whose timers can be held up, and which can be made to stand still: what a process sees that is stopped, or
- * whose machine sleeps.
- */
+/** A clock whose timers and time can be paused, to simulate a stopped process or a suspended machine. */
 public final class PausableTime implements TimeSource {
     private final TimeSource inner;
     private final ReentrantLock lock = new ReentrantLock();
@@ -20,7 +17,7 @@ public final class PausableTime implements TimeSource {
     private long slept;
 
     /**
-     * Makes a clock that follows another one.
+     * Creates a clock that follows the given clock.
      *
      * @param inner the clock to follow
      */

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 
 /**
- * Holds the start of a test back while the processors are overloaded. Tests that wait can run in dozens. If as many
- * start programs or compute, each gets a few percent of a processor, and leases and requests run out of time for no
- * fault. One more test would not end the build sooner then.
+ * Delays the start of a test while the processors are overloaded. Tests that wait can run in dozens. If as many start
+ * programs or compute, each gets a few percent of a processor, and leases and requests run out of time for no fault.
+ * One more test would not end the build sooner then.
  *
  * <p>Found by JUnit where the detection of extensions is on. Does nothing unless tests run in parallel.
  */
@@ -26,7 +26,7 @@ public final class ParallelTestThrottle implements TestInstancePreConstructCallb
 
     private static final ParallelTestLimit LIMIT = followingTheLoad();
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** Creates the extension; called by {@link java.util.ServiceLoader}. */
     public ParallelTestThrottle() {}
 
     @Override
@@ -34,7 +34,7 @@ public final class ParallelTestThrottle implements TestInstancePreConstructCallb
         return ExtensionContextScope.TEST_METHOD;
     }
 
-    /** Many tests start their servers in the initializer of a field. */
+    /** Delays the construction of a test instance, because many tests start their servers in field initializers. */
     @Override
     public void preConstructTestInstance(TestInstanceFactoryContext instance, ExtensionContext context)
             throws InterruptedException {
@@ -43,7 +43,7 @@ public final class ParallelTestThrottle implements TestInstancePreConstructCallb
         }
     }
 
-    /** For tests that share one instance. */
+    /** Delays the start of a test that shares its instance with other tests. */
     @Override
     public void beforeEach(ExtensionContext context) throws InterruptedException {
         admit(context);

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A running cluster that goes on serving when one node freezes.
+ * A running cluster that remains available when one node freezes.
  *
  * @param address the address for clients, with all nodes
  * @param freezeNode freezes the node that clients depend on; also promotes a standby if the cluster does not do so

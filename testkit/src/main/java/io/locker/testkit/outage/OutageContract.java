@@ -28,8 +28,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * What the clients of every network backend survive, tested against its real server. Each test puts a holder, a waiter
- * without a time limit, a waiter with one, a leader and a second candidate through one fault.
+ * The outage tests that the clients of every network backend must pass against its real server. Each test puts a
+ * holder, a waiter without a time limit, a waiter with one, a leader and a second candidate through one fault.
  *
  * <p>A subclass implements {@link #server}, and {@link #startCluster} if the backend can use several nodes. The tests
  * share one server. Network faults run side by side, each with its own proxy; a restart has the server to itself.
@@ -47,7 +47,7 @@ public abstract class OutageContract {
         void run(TestServer server, FaultProxy proxy, OutageClients clients) throws ExecutionException;
     }
 
-    /** For a backend's tests to extend. */
+    /** Constructor for subclasses to call. */
     protected OutageContract() {}
 
     /**
@@ -107,7 +107,8 @@ public abstract class OutageContract {
     }
 
     /**
-     * Does what the backend's manual asks of an operator after a loss of all data. Does nothing by default.
+     * Performs the steps that the backend's documentation requires of an operator after a loss of all data. Does
+     * nothing by default.
      *
      * @param server the server, which runs and is empty
      */

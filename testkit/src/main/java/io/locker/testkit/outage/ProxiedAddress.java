@@ -3,7 +3,7 @@ package io.locker.testkit.outage;
 import io.locker.testkit.server.FaultProxy;
 
 /**
- * An address that reaches a server through a proxy of its own.
+ * An address that reaches a server through a dedicated proxy.
  *
  * @param address the address for clients
  * @param proxy the proxy that their connections pass

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A class loader as an application in a server or in an executable jar has: it loads all that tests see anew, and the
- * threads of the process do not know it.
+ * A class loader like that of an application in a server or an executable jar. It reloads the whole test class path,
+ * and is not the context class loader of the process's threads.
  */
 public final class ApplicationClassLoader extends URLClassLoader {
 
@@ -22,7 +22,7 @@ public final class ApplicationClassLoader extends URLClassLoader {
     }
 
     /**
-     * Deploys the class path of this process once more.
+     * Creates a class loader that reloads the class path of this process.
      *
      * @return the class loader; closed, it loads nothing more
      */
@@ -39,7 +39,7 @@ public final class ApplicationClassLoader extends URLClassLoader {
     }
 
     /**
-     * Opens a client of Locker, as code of the application does.
+     * Opens a Locker client as application code would.
      *
      * @param address the address of the backend
      * @return the client, of which this process knows no more than that it can be closed

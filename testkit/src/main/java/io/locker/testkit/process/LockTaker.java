@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A program that takes locks when told to: one command a line on its standard input, one answer a line on its standard
- * output. Tests start it as a process of its own, and kill and freeze it.
+ * A program that acquires locks on command, reading one command per line from standard input and writing one response
+ * per line to standard output. Tests start it as a process of its own, and kill and freeze it.
  *
  * <p>Arguments: the address, the lease in milliseconds, the name of the holder, and {@code true} if it keeps locks.
  * Commands, and their answers:

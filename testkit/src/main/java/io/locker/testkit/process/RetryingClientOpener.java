@@ -6,7 +6,10 @@ import io.locker.api.BackendUnavailableException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/** Opens clients in programs of tests: many that start at once on a busy machine take longer than a request may. */
+/**
+ * Opens clients for test programs with retries, because many programs that start at once on a busy machine can exceed
+ * the request timeout.
+ */
 public final class RetryingClientOpener {
     private static final Duration PATIENCE = Duration.ofSeconds(50);
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -14,7 +17,7 @@ public final class RetryingClientOpener {
     private RetryingClientOpener() {}
 
     /**
-     * Opens a client, again and again for a while.
+     * Opens a client, retrying for a limited time.
      *
      * @param address where the locks live
      * @param options what the client needs

@@ -18,9 +18,9 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Decides which tests may run a second time where the build runs each failed test once more: those whose time ran out,
- * and only a few. Real servers on a machine that others use too can stand still for longer than any test waits; that is
- * no fault of a lock. Whatever else failed fails again, without being run: what is checked must hold in each run.
+ * Limits the build's reruns of failed tests to a small number of tests that timed out. Real servers on a machine that
+ * others use too can stand still for longer than any test waits; that is no fault of a lock. Whatever else failed fails
+ * again, without being run: what is checked must hold in each run.
  *
  * <p>Found by JUnit itself, wherever this artifact is on the class path: as a listener always, as an extension where
  * the detection of extensions is on. Does nothing where no test runs twice.
@@ -43,7 +43,7 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
     private static final AtomicInteger ALLOWED = new AtomicInteger();
     private static final Map<String, Long> STARTED = new ConcurrentHashMap<>();
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** Creates the policy; called by {@link java.util.ServiceLoader}. */
     public TestRerunPolicy() {}
 
     @Override

@@ -33,7 +33,7 @@ public final class FencedFile implements FencedResource, AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
 
     /**
-     * Opens the file, and makes it if there is none.
+     * Opens the file, creating it if it does not exist.
      *
      * @param path where it is
      */

@@ -5,13 +5,13 @@ import io.locker.testkit.check.ResourceAccess;
 import java.util.List;
 
 /**
- * Something that refuses a fencing token older than the greatest it has seen, and records every access in the order in
- * which they came. All methods may be called from any thread.
+ * A resource that rejects a fencing token older than the greatest it has seen, and records all accesses in order of
+ * arrival. All methods may be called from any thread.
  */
 public interface FencedResource {
 
     /**
-     * Comes with a token.
+     * Accesses the resource with the given token.
      *
      * @param token the token of the hold
      * @param who who comes; not empty and without blanks
@@ -21,7 +21,7 @@ public interface FencedResource {
     boolean access(FencingToken token, String who, ResourceAccess.Kind kind);
 
     /**
-     * Returns what came until now.
+     * Returns all accesses so far.
      *
      * @return all accesses in their order, also those that were refused
      */

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Takes a lock again and again, writes under it, and notes how long it could rely on each hold. */
+/** A worker that repeatedly acquires a lock, writes under it, and records how long each hold was valid. */
 public final class FencedWorker {
     private static final long SHORT_USE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LONG_USE_NANOS = TimeUnit.MILLISECONDS.toNanos(1500);
@@ -25,7 +25,7 @@ public final class FencedWorker {
     private final FencedResource resource;
 
     /**
-     * Makes one that has not begun.
+     * Creates a worker that has not started yet.
      *
      * @param who its name at the resource
      * @param lock what it takes
@@ -38,7 +38,7 @@ public final class FencedWorker {
     }
 
     /**
-     * Works on this thread.
+     * Runs the worker on the calling thread until the given time.
      *
      * @param end until when, by {@link System#nanoTime()}
      * @return its holds, but for those that were never valid

@@ -14,8 +14,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
 /**
- * The greatest token so far, in memory that processes share. Unlike a {@link FencedFile} it takes no lock, so a process
- * may be frozen at any moment, and it keeps up with a million holds a second.
+ * A register in shared memory that stores the greatest token seen so far. Unlike a {@link FencedFile} it takes no lock,
+ * so a process may be frozen at any moment, and it keeps up with a million holds a second.
  */
 public final class MappedTokenRegister {
     private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
@@ -45,7 +45,7 @@ public final class MappedTokenRegister {
     }
 
     /**
-     * Takes a token if it is greater than all before it.
+     * Stores a token if it is greater than all previous tokens.
      *
      * @param token the token of a hold
      * @return whether it was greater

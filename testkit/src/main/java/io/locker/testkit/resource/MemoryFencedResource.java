@@ -12,7 +12,7 @@ public final class MemoryFencedResource implements FencedResource {
     private final List<ResourceAccess> accesses = new ArrayList<>();
     private long greatest;
 
-    /** Makes a register that has seen no token. */
+    /** Creates a resource that has not seen any token. */
     public MemoryFencedResource() {}
 
     @Override

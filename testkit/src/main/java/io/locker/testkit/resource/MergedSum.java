@@ -15,15 +15,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A sum in this process to which many add through merge points. It refuses older tokens after newer ones, and knows by
+ * An in-process sum to which callers add through merge points. It refuses older tokens after newer ones, and knows by
  * their ids what it has added already, as a guarded resource does. It refuses {@value #UNLUCKY}, by an exception.
  */
 public final class MergedSum implements MergePoint.Worker<Integer, Integer> {
-    /** How numbers travel. */
+    /** The merge options that encode operations and results as numbers. */
     public static final MergeOptions<Integer, Integer> NUMBERS = MergeOptions.of(
             TextCodec.of(String::valueOf, Integer::valueOf), TextCodec.of(String::valueOf, Integer::valueOf));
 
-    /** What makes a batch fail. */
+    /** The number that causes a batch to fail. */
     public static final int UNLUCKY = 13;
 
     private final Map<OperationId, String> outcomes = new HashMap<>();
@@ -32,7 +32,7 @@ public final class MergedSum implements MergePoint.Worker<Integer, Integer> {
     private FencingToken last = new FencingToken(1);
     private int sum;
 
-    /** Makes a sum of 0. */
+    /** Creates a sum of 0. */
     public MergedSum() {}
 
     @Override
@@ -68,7 +68,7 @@ public final class MergedSum implements MergePoint.Worker<Integer, Integer> {
     }
 
     /**
-     * Returns how many operations each batch had.
+     * Returns the number of operations in each batch.
      *
      * @return the sizes, in order
      */
@@ -77,7 +77,7 @@ public final class MergedSum implements MergePoint.Worker<Integer, Integer> {
     }
 
     /**
-     * Returns what came a second time.
+     * Returns the ids of the operations that were received more than once.
      *
      * @return the ids of operations that had been added before
      */

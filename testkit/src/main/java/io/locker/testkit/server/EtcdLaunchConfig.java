@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A member of etcd, with its defaults but for where it is.
+ * The launch configuration of an etcd member, with default settings except for its location.
  *
  * @param peerPorts where the members of a cluster reach each other; empty for a single server
  * @param index which of them this is
@@ -27,7 +27,7 @@ public record EtcdLaunchConfig(List<Integer> peerPorts, int index, List<String> 
     private static final Pattern LEADS = Pattern.compile("\"member_id\":\\s*\"([0-9]+)\".*\"leader\":\\s*\"\\1\"");
 
     /**
-     * Describes a cluster.
+     * Returns the configurations of the members of a cluster.
      *
      * @param size how many members
      * @return one for each member
@@ -40,7 +40,7 @@ public record EtcdLaunchConfig(List<Integer> peerPorts, int index, List<String> 
     }
 
     /**
-     * Adds flags.
+     * Returns a copy with additional flags.
      *
      * @param more as on etcd's command line
      * @return the same with them
@@ -90,14 +90,17 @@ public record EtcdLaunchConfig(List<Integer> peerPorts, int index, List<String> 
         return (hasTls() ? "etcds" : "etcd") + "://127.0.0.1:" + port;
     }
 
-    /** The first member of a cluster cannot serve before the others are there, so it only has to listen. */
+    /**
+     * Returns whether the member is ready; a cluster member only needs to listen, because it cannot serve until the
+     * others have started.
+     */
     @Override
     public boolean isReady(int port) {
         return (peerPorts.size() > 1 || hasTls()) ? ServerLaunchConfig.super.isReady(port) : leads(port);
     }
 
     /**
-     * Asks a member whether it is the leader.
+     * Returns whether the member at the given port is the leader.
      *
      * @param port its port for clients, without TLS
      * @return false also if it does not answer

@@ -46,7 +46,7 @@ public final class FaultProxy implements AutoCloseable {
     private boolean frozen;
 
     /**
-     * Opens a port that leads to a server.
+     * Starts a proxy for the server at the given port.
      *
      * @param port the server's port on the loopback address
      */
@@ -61,7 +61,7 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * Returns where clients come.
+     * Returns the port that clients connect to.
      *
      * @return the port on the loopback address
      */
@@ -70,7 +70,7 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * Says how often somebody has connected.
+     * Returns the number of connections accepted so far.
      *
      * @return the number, which only grows
      */
@@ -79,7 +79,7 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * Returns how many bytes have come so far.
+     * Returns the number of bytes received so far.
      *
      * @return the sum of both directions
      */
@@ -88,7 +88,7 @@ public final class FaultProxy implements AutoCloseable {
     }
 
     /**
-     * Leads new connections elsewhere.
+     * Forwards new connections to another port.
      *
      * @param otherPort the port of another server on the loopback address
      */
@@ -197,19 +197,19 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    /** From now on nothing comes through, and nobody is told. */
+    /** Silently holds back all data on current and new connections. */
     public void freeze() {
         setFrozen(true);
     }
 
-    /** From now on nothing comes through what is connected now, and nobody is told; new connections work. */
+    /** Silently holds back all data on the current connections; new connections are not affected. */
     public void freezeWhatIsThere() {
         stuck.addAll(sockets);
     }
 
     /**
-     * Forgets the open connections for good, as a NAT does. Their data is discarded, and neither side learns when the
-     * other closes. New connections work.
+     * Drops the open connections permanently and silently, as a NAT does. Their data is discarded, and neither side
+     * learns when the other closes. New connections work.
      */
     public void dropSilently() {
         dropped.addAll(sockets);
@@ -225,7 +225,7 @@ public final class FaultProxy implements AutoCloseable {
         blocked.add(direction);
     }
 
-    /** Ends the open connections with a TCP reset. */
+    /** Closes the open connections with a TCP reset. */
     public void reset() {
         for (Socket socket : sockets) {
             try {
@@ -237,7 +237,7 @@ public final class FaultProxy implements AutoCloseable {
         cut();
     }
 
-    /** Lets through what was held back, and all that comes. */
+    /** Delivers the data that was held back, and resumes forwarding. */
     public void thaw() {
         stuck.clear();
         blocked.clear();
@@ -254,12 +254,12 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    /** From now on clients hear nothing, though the server gets what they say; what it says is lost. */
+    /** Discards all further responses, while requests still reach the server. */
     public void silence() {
         silent = true;
     }
 
-    /** Cuts all connections that there are; on new ones the server is heard. */
+    /** Closes all current connections; on new connections, responses are delivered again. */
     public void cut() {
         // A client may connect again meanwhile, and the next cut has to find that connection.
         List<Socket> present = List.copyOf(sockets);

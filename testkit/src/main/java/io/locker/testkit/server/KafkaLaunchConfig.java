@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A broker of Kafka in a Java process of its own, from {@code org.apache.kafka:kafka_2.13} on the class path, or from
- * the class path in the variable {@code LOCKER_TEST_KAFKA_CLASSPATH}, which may be of another version.
+ * The launch configuration of a Kafka broker in a separate JVM. The broker comes from
+ * {@code org.apache.kafka:kafka_2.13} on the class path, or from the class path in the variable
+ * {@code LOCKER_TEST_KAFKA_CLASSPATH}, which may be of another version.
  *
  * <p>The first broker of a cluster is its controller too; others join it.
  *
@@ -44,7 +45,7 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
     private static final String CLASS_PATH = "LOCKER_TEST_KAFKA_CLASSPATH";
 
     /**
-     * Copies the options.
+     * Creates a configuration with a copy of the options.
      *
      * @param options as above
      * @param first as above
@@ -55,7 +56,7 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
     }
 
     /**
-     * Adds options.
+     * Returns a copy with additional options.
      *
      * @param more such as {@code log.segment.bytes=1048576}
      * @return a kind of its own
@@ -66,7 +67,7 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
     }
 
     /**
-     * Makes it another broker of a cluster.
+     * Returns a copy for a broker that joins an existing cluster.
      *
      * @param controller the first broker, which runs
      * @param number its number, from 2
@@ -86,7 +87,7 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
         return List.of();
     }
 
-    /** The program is Java, if there is something of Kafka to run with it. */
+    /** Returns the Java launcher, if Kafka's classes are available. */
     @Override
     public Optional<Path> unpack() {
         return !broker().isEmpty()
@@ -112,7 +113,7 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
         return System.getenv(CLASS_PATH) != null ? classPath() : main == null ? "" : main.toString();
     }
 
-    /** The version stands in the name of the file, which is faster than to ask it. */
+    /** Returns a command that prints the version from the file name, which is faster than querying the broker. */
     @Override
     public List<String> version(Path program) {
         return List.of("echo", broker().replaceFirst("(?s).*/kafka_[0-9.]+-([0-9.]+)\\.jar.*", "$1"));
@@ -204,8 +205,8 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
     }
 
     /**
-     * A broker listens long before it serves: it serves when it answers that it is a broker of its cluster, which it
-     * does not before the controller has let it in.
+     * Returns whether the broker reports itself as a member of its cluster. A broker listens long before the controller
+     * admits it.
      */
     @Override
     public boolean isReady(int port) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * OpenLDAP with the schema of RFC 2307 and the suffix {@code dc=test}.
+ * The launch configuration of OpenLDAP, with the schema of RFC 2307 and the suffix {@code dc=test}.
  *
  * @param settings further global lines of {@code slapd.conf}
  * @param ldif the entries below the suffix

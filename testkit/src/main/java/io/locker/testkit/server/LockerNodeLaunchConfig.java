@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record LockerNodeLaunchConfig(int peerPort, int httpPort) implements ServerLaunchConfig {
     private static final String MAIN = "io.locker.server.command.ServerMain";
 
-    /** Chooses free ports. */
+    /** Creates a configuration with free ports. */
     public LockerNodeLaunchConfig() {
         this(Ports.free(), Ports.free());
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * MariaDB, with the program {@code mariadb-install-db} on the PATH that makes its data. The user {@code root} has no
- * password. Commits do not wait for the disk.
+ * The launch configuration of MariaDB, which requires {@code mariadb-install-db} on the PATH to create its data. The
+ * user {@code root} has no password. Commits do not wait for the disk.
  *
  * @param options further options for the server, which override the usual ones
  */
@@ -20,7 +20,7 @@ public record MariaDbLaunchConfig(List<String> options) implements ServerLaunchC
     private static final int PROTOCOL = 10;
 
     /**
-     * Describes a server.
+     * Creates a configuration with the given options.
      *
      * @param options further options for the server, such as {@code --read-only}
      */
@@ -76,7 +76,7 @@ public record MariaDbLaunchConfig(List<String> options) implements ServerLaunchC
         return "mariadb://root@127.0.0.1:" + port + "/mysql";
     }
 
-    /** It greets with the version of its protocol, or with an error while it cannot serve. */
+    /** Returns whether the server's greeting contains its protocol version rather than an error. */
     @Override
     public boolean isReady(int port) {
         try (Socket socket = new Socket()) {

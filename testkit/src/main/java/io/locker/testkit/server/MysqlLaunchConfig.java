@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * MySQL itself, as {@code mysqld} on the PATH. The user {@code root} has no password. Commits do not wait for the disk.
+ * The launch configuration of MySQL, which requires {@code mysqld} on the PATH. The user {@code root} has no password.
+ * Commits do not wait for the disk.
  */
 public record MysqlLaunchConfig() implements ServerLaunchConfig {
     @Override
@@ -15,7 +16,7 @@ public record MysqlLaunchConfig() implements ServerLaunchConfig {
         return "mysql";
     }
 
-    /** Skips the link of that name that MariaDB installs. */
+    /** Returns the locations of {@code mysqld}, excluding the link of that name that MariaDB installs. */
     @Override
     public List<String> programs() {
         Stream<String> onPath = Stream.of(System.getenv("PATH").split(":", -1))

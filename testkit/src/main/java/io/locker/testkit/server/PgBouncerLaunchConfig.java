@@ -19,7 +19,7 @@ public record PgBouncerLaunchConfig(int port, int connections, String mode) impl
     private static final String WRITE = "printf '%s' \"$1\" >\"$2\"";
 
     /**
-     * Puts it in front of a server.
+     * Returns a configuration for a PgBouncer in front of the given server.
      *
      * @param server the server
      * @return the kind, in transaction mode, with one connection for all

@@ -9,8 +9,8 @@ import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
 /**
- * Holds the commits of all who changed one table of PostgreSQL, so that a test decides what comes between their last
- * statement and their commit.
+ * Blocks the commits of all transactions that changed a PostgreSQL table, so that a test controls what happens between
+ * their last statement and their commit.
  */
 public final class PostgresCommitBlocker implements AutoCloseable {
     private static final int KEY = 7420;
@@ -18,7 +18,7 @@ public final class PostgresCommitBlocker implements AutoCloseable {
     private final Connection gate;
 
     /**
-     * Holds commits from now on.
+     * Creates a blocker and starts blocking commits.
      *
      * @param database where the table is
      * @param table its name, as in SQL
@@ -34,7 +34,8 @@ public final class PostgresCommitBlocker implements AutoCloseable {
     }
 
     /**
-     * Waits until as many transactions wait for something: for their commit, or for a row of somebody who does.
+     * Waits until the given number of transactions are blocked, either at their commit or on a row of a blocked
+     * transaction.
      *
      * @param count how many
      * @param orElse ends the waiting as well
@@ -59,7 +60,7 @@ public final class PostgresCommitBlocker implements AutoCloseable {
         }
     }
 
-    /** Lets all commits through, from now on. */
+    /** Stops blocking commits. */
     @Override
     public void close() throws SQLException {
         gate.close();

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Programs of this machine that tests work with, each called by its kind, such as {@code redis} or {@code node}.
+ * Locates the local programs that tests use, each identified by its kind, such as {@code redis} or {@code node}.
  *
  * <p>Two variables name kinds, with commas between them, or {@code all} (but Locker's own server):
  * {@code LOCKER_TEST_HIDE} those that are to be taken for missing, so that a machine with everything on it can show
@@ -30,7 +30,7 @@ public final class Programs {
     private Programs() {}
 
     /**
-     * Finds a program, or ends the test: skipped with the reason, or failed where the kind is required.
+     * Finds a program; if it is missing, skips the test, or fails it if the kind is required.
      *
      * @param kind what it is
      * @param places plain names, to be looked for on the PATH, and absolute paths, in which {@code *} stands for one

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * RabbitMQ, with the user {@code guest} of the same password, and with an {@code epmd} (through which Erlang's nodes
- * find one another) of its own that ends with it.
+ * The launch configuration of RabbitMQ, with the user and password {@code guest}, and a private {@code epmd} (Erlang's
+ * port mapper) that exits with the server.
  *
  * @param settings lines of {@code rabbitmq.conf} besides
  * @param variables assignments of environment variables besides, such as {@code RABBITMQ_NODENAME=one@localhost}
  */
 public record RabbitLaunchConfig(List<String> settings, List<String> variables) implements ServerLaunchConfig {
-    /** A server without anything special. */
+    /** A server with the default settings. */
     public static final RabbitLaunchConfig PLAIN = new RabbitLaunchConfig(List.of(), List.of());
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -34,7 +34,7 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
             "setpriv --pdeathsig KILL epmd -port \"$ERL_EPMD_PORT\" -address " + LOOPBACK + " </dev/null & exec \"$0\"";
 
     /**
-     * Copies the lists.
+     * Creates a configuration with copies of the lists.
      *
      * @param settings as above
      * @param variables as above
@@ -45,7 +45,7 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
     }
 
     /**
-     * Adds settings.
+     * Returns a copy with additional settings.
      *
      * @param more lines of the configuration
      * @return a kind of its own
@@ -56,7 +56,7 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
     }
 
     /**
-     * Adds environment variables, of which a later one wins.
+     * Returns a copy with additional environment variables, which override earlier ones.
      *
      * @param more assignments
      * @return a kind of its own
@@ -71,13 +71,16 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
         return "rabbitmq";
     }
 
-    /** Debian's program on the PATH asks for the user {@code rabbitmq}; the one that it calls does not. */
+    /**
+     * Returns the program's locations, preferring the script behind Debian's wrapper, which requires the user
+     * {@code rabbitmq}.
+     */
     @Override
     public List<String> programs() {
         return List.of("/usr/lib/rabbitmq/bin/rabbitmq-server", "rabbitmq-server");
     }
 
-    /** The program knows no question for its version; the name of its directory has it. */
+    /** Returns a command that prints the version from the directory name, because the program has no version option. */
     @Override
     public List<String> version(Path program) {
         return List.of("readlink", "-f", program.toString());
@@ -124,7 +127,7 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
         return "rabbitmq://guest:guest@" + LOOPBACK + ":" + port + "/";
     }
 
-    /** Greets the server, which answers with a frame of its own if it serves. */
+    /** Returns whether the server responds to the protocol header with a frame. */
     @Override
     public boolean isReady(int port) {
         try (Socket socket = new Socket()) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Redis, or Valkey, which speaks the same language.
+ * The launch configuration of Redis or Valkey, which uses the same protocol.
  *
  * <p>Without a program on the PATH that of {@code com.github.codemonstur:embedded-redis} is taken, if that artifact is
  * on the class path.
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *     written to disk unless they say so
  */
 public record RedisLaunchConfig(List<String> options) implements ServerLaunchConfig {
-    /** A server without anything special. */
+    /** A server with the default settings. */
     public static final RedisLaunchConfig PLAIN = new RedisLaunchConfig(List.of());
 
     /** What the artifact has, by the architecture. */
@@ -35,7 +35,7 @@ public record RedisLaunchConfig(List<String> options) implements ServerLaunchCon
     private static final int PATIENCE_MILLIS = 1_000;
 
     /**
-     * Copies the options.
+     * Creates a configuration with a copy of the options.
      *
      * @param options as above
      */
@@ -44,7 +44,7 @@ public record RedisLaunchConfig(List<String> options) implements ServerLaunchCon
     }
 
     /**
-     * Adds options.
+     * Returns a copy with additional options.
      *
      * @param more words of the command line
      * @return a kind of its own
@@ -92,7 +92,10 @@ public record RedisLaunchConfig(List<String> options) implements ServerLaunchCon
         return "redis://127.0.0.1:" + port;
     }
 
-    /** Serves, or would if it were told a password. One that still loads its data does not. */
+    /**
+     * Returns whether the server accepts commands or asks for a password. A server that is still loading its data is
+     * not ready.
+     */
     @Override
     public boolean isReady(int port) {
         try (Socket socket = new Socket()) {

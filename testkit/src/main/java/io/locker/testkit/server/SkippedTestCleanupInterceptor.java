@@ -8,14 +8,13 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Lets a test that was skipped for want of a server stay skipped: it never made what is tidied up after each test, so
- * that the tidying ends at the first thing that is not there.
+ * Keeps a test that was skipped for lack of a server from failing in its cleanup, whose resources were never created.
  *
  * <p>Found by JUnit itself where the detection of extensions is on.
  */
 public final class SkippedTestCleanupInterceptor implements InvocationInterceptor {
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** Creates the extension; called by {@link java.util.ServiceLoader}. */
     public SkippedTestCleanupInterceptor() {}
 
     @Override

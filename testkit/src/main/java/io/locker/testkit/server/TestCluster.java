@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
-/** Servers that were started together for a test, and elect a leader. */
+/** A group of servers that are started together for a test and elect a leader. */
 public final class TestCluster implements AutoCloseable {
     private final List<TestServer> servers;
     private final IntPredicate leads;
 
     /**
-     * Starts the servers, and waits until one leads.
+     * Starts the servers, and waits until one is the leader.
      *
      * @param members how to start each
      * @param leads says whether the server at a port is the leader
@@ -25,7 +25,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until a server leads.
+     * Waits until a server is the leader, and returns that server.
      *
      * @return that server
      */
@@ -41,7 +41,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Returns how a client reaches the cluster.
+     * Returns the URL of the cluster.
      *
      * @return a URL with all servers
      */
@@ -50,7 +50,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Returns how a client reaches the cluster at other ports, such as those of proxies.
+     * Returns the URL of the cluster with other ports, such as those of proxies.
      *
      * @param ports one port on the loopback address for each server
      * @return a URL with these ports
@@ -62,7 +62,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Returns where the servers listen for clients.
+     * Returns the ports on which the servers listen for clients.
      *
      * @return one port for each server
      */

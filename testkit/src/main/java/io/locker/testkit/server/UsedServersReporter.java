@@ -10,8 +10,8 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Prints which servers the tests of this process worked with, and leaves it in {@code target/test-servers-N.txt}, N
- * being the number that Maven gives to the process. Found by JUnit itself, wherever this artifact is on the class path.
+ * Prints the servers that the tests of this process used, and writes them to {@code target/test-servers-N.txt}, where N
+ * is Maven's number for the process. Found by JUnit itself, wherever this artifact is on the class path.
  *
  * <p>Where Maven runs tests in several processes, each class is a run for JUnit; what was printed before is not
  * repeated.
@@ -20,7 +20,7 @@ public final class UsedServersReporter implements TestExecutionListener {
 
     private static final AtomicReference<List<String>> PRINTED = new AtomicReference<>(List.of());
 
-    /** For {@link java.util.ServiceLoader}. */
+    /** Creates the listener; called by {@link java.util.ServiceLoader}. */
     public UsedServersReporter() {}
 
     @Override

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A server of ZooKeeper from the class path of this process, in a process of its own. It has its defaults, but for
- * where it is and that it takes any number of connections.
+ * The launch configuration of a ZooKeeper server that runs in a separate process, from the class path of this process.
+ * It has its defaults, but for where it is and that it takes any number of connections.
  *
  * @param settings more lines for {@code zoo.cfg}
  * @param id its number in the ensemble, from 1
@@ -37,7 +37,7 @@ public record ZooKeeperLaunchConfig(List<String> settings, int id, List<String> 
     private static final String MAIN = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
     /**
-     * Describes an ensemble.
+     * Returns the configurations of the servers of an ensemble.
      *
      * @param size how many servers
      * @param javaOptions options for their JVMs
@@ -53,7 +53,7 @@ public record ZooKeeperLaunchConfig(List<String> settings, int id, List<String> 
     }
 
     /**
-     * Adds settings.
+     * Returns a copy with additional settings.
      *
      * @param more lines for {@code zoo.cfg}
      * @return the same with them
@@ -127,7 +127,10 @@ public record ZooKeeperLaunchConfig(List<String> settings, int id, List<String> 
         return "zookeeper://127.0.0.1:" + port;
     }
 
-    /** The first server of an ensemble cannot serve before the others are there, so it only has to listen. */
+    /**
+     * Returns whether the server is ready; an ensemble member only needs to listen, because it cannot serve until the
+     * others have started.
+     */
     @Override
     public boolean isReady(int port) {
         return settings.stream().anyMatch(line -> line.startsWith("server."))
@@ -136,7 +139,7 @@ public record ZooKeeperLaunchConfig(List<String> settings, int id, List<String> 
     }
 
     /**
-     * Asks a server whether it is the leader, or serves alone.
+     * Returns whether the server at the given port is the leader or a standalone server.
      *
      * @param port its port for clients, without TLS
      * @return false also if it does not answer

@@ -28,7 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
-/** One connection to a service, on which a test says what it wants word by word, and what was heard there. */
+/** A connection to a service on which a test sends individual calls, and which records the messages received. */
 public final class ManualServiceClient implements ServiceListener, AutoCloseable {
     private static final AtomicLong SESSIONS = new AtomicLong(System.nanoTime());
 
@@ -48,7 +48,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Returns an id that no session has had.
+     * Returns a new, unique session id.
      *
      * @return the id
      */
@@ -57,7 +57,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Makes the request that a claim wants a lock in exclusive mode, and waits for it if need be.
+     * Creates a command that acquires a lock in exclusive mode, waiting if necessary.
      *
      * @param session the session
      * @param number the number of the request, and of the claim
@@ -70,7 +70,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Makes the request that ends a hold.
+     * Creates a command that releases a hold.
      *
      * @param session the session
      * @param number the number of the request
@@ -92,7 +92,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Returns what was heard.
+     * Returns the messages received so far.
      *
      * @return all words so far, in order
      */
@@ -101,7 +101,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Returns what happened to the sessions that are told here.
+     * Returns the events received for the sessions on this connection.
      *
      * @return all events so far, in order
      */
@@ -113,7 +113,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Says whether the connection has ended by itself.
+     * Returns whether the connection has ended without being closed by the test.
      *
      * @return whether its end was told
      */
@@ -122,7 +122,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Says something, and waits for nothing.
+     * Sends a call without waiting for the response.
      *
      * @param call makes the call from its id
      * @return the id
@@ -134,7 +134,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Says something, and waits for the answer.
+     * Sends a call and waits for the response.
      *
      * @param call makes the call from its id
      * @return the answer
@@ -146,7 +146,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Returns the answer to a call.
+     * Returns the response to a call.
      *
      * @param id which call
      * @return the first answer; empty if there was none yet
@@ -160,7 +160,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Has a command carried out.
+     * Executes a command and returns the reply.
      *
      * @param command the command
      * @return what the table said
@@ -191,7 +191,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Returns the sessions that were opened here.
+     * Returns the sessions that were opened on this connection.
      *
      * @return their ids, whether they live or not
      */
@@ -200,7 +200,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Has a session told here.
+     * Resumes a session on this connection.
      *
      * @param session the session
      * @return the answer
@@ -210,7 +210,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     }
 
     /**
-     * Looks at a lock.
+     * Inspects a lock.
      *
      * @param lock its name
      * @return the answer
@@ -219,7 +219,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
         return (LockInspected) ask(id -> new ServiceCall.InspectLock(id, lock));
     }
 
-    /** Ends the connection. */
+    /** Closes the connection. */
     @Override
     public void close() {
         connection.close();

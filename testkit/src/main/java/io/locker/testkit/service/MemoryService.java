@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * A lock service inside this process, for tests: one table of locks that one thread works on, and connections that can
- * be harmed. Keeps everything in memory.
+ * An in-process lock service for tests, with a single-threaded lock table and connections that support fault injection.
+ * Keeps everything in memory.
  *
  * <p>Heartbeats are answered without a command; a session that gave no sign of life for its whole lease, on the clock
  * that was given, is expired. A session belongs to no connection.
@@ -43,7 +43,7 @@ public final class MemoryService implements AutoCloseable {
     }
 
     /**
-     * Starts a service with an empty table.
+     * Starts a service with an empty table and the given limits.
      *
      * @param time the clock by which sessions live
      * @param limits how much the table takes
@@ -90,7 +90,7 @@ public final class MemoryService implements AutoCloseable {
     }
 
     /**
-     * Opens the service for one more client.
+     * Returns a connector for a new client.
      *
      * @return the service as this client has it; closing it ends only the connections of this client
      */
@@ -127,13 +127,13 @@ public final class MemoryService implements AutoCloseable {
         }
     }
 
-    /** Ends all connections; clients may open others at once. */
+    /** Closes all connections; clients may reconnect immediately. */
     public void endConnections() {
         change(() -> table.endConnections("The test has ended all connections."));
     }
 
     /**
-     * Lets nobody open a connection, or no longer.
+     * Sets whether the service refuses new connections.
      *
      * @param gone whether the service is gone
      */
@@ -141,13 +141,13 @@ public final class MemoryService implements AutoCloseable {
         unreachable = gone;
     }
 
-    /** Carries out what comes next, and ends the connection on which it would have been answered, without a word. */
+    /** Executes the next call, and closes its connection instead of sending the response. */
     public void dropWhatIsSaidNext() {
         change(table::dropNext);
     }
 
     /**
-     * Carries out what comes, and holds back what there is to say; then says it all.
+     * Sets whether outgoing messages are held back; calls are still executed, and the messages are sent afterwards.
      *
      * @param hold whether to hold it back
      */
@@ -155,7 +155,9 @@ public final class MemoryService implements AutoCloseable {
         change(() -> table.holdBack(hold));
     }
 
-    /** Stops and starts again: all connections end, and every session has its whole time anew; what is known stays. */
+    /**
+     * Simulates a restart, which closes all connections and restarts the lease of every session, but keeps the state.
+     */
     public void restart() {
         change(() -> {
             table.endConnections("The service was stopped.");
@@ -163,13 +165,13 @@ public final class MemoryService implements AutoCloseable {
         });
     }
 
-    /** Begins a new term, as a new leader does: every session has its whole time anew. */
+    /** Begins a new term, as a new leader does, which restarts the lease of every session. */
     public void newTerm() {
         change(table::newTerm);
     }
 
     /**
-     * Looks at the table, on its own thread.
+     * Applies a function to the table, on the table's thread.
      *
      * @param question what to ask it
      * @param <T> what comes of it
@@ -180,7 +182,7 @@ public final class MemoryService implements AutoCloseable {
     }
 
     /**
-     * Says how many commands were applied to the table; heartbeats are none.
+     * Returns the number of commands applied to the table, which excludes heartbeats.
      *
      * @return their number
      */
@@ -189,7 +191,7 @@ public final class MemoryService implements AutoCloseable {
     }
 
     /**
-     * Names what is left.
+     * Returns the names of the locks that are not idle.
      *
      * @return the names of locks that are not idle
      */
@@ -198,7 +200,7 @@ public final class MemoryService implements AutoCloseable {
     }
 
     /**
-     * Names who is there.
+     * Returns the ids of the open sessions.
      *
      * @return the ids of the sessions that are open
      */
@@ -206,7 +208,7 @@ public final class MemoryService implements AutoCloseable {
         return look(one -> one.sessions().stream().map(SessionView::session).toList());
     }
 
-    /** Ends all connections and the thread of the table. */
+    /** Closes all connections and stops the table's thread. */
     @Override
     public void close() {
         if (closed.get()) {

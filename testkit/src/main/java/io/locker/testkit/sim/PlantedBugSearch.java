@@ -9,7 +9,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Where a bug lives and who finds it.
+ * A search for a planted bug, with the kind of world that contains it and the checks that may detect it.
  *
  * @param bug the bug
  * @param world the kind of world it lives in
@@ -19,7 +19,7 @@ public record PlantedBugSearch(PlantedBug bug, SimulatedBackendKind world, Set<C
     private static final int MOST_SEEDS = 2_000;
 
     /**
-     * Makes a search.
+     * Creates a search.
      *
      * @param bug the bug
      * @param world the kind of world it lives in
@@ -33,7 +33,8 @@ public record PlantedBugSearch(PlantedBug bug, SimulatedBackendKind world, Set<C
     }
 
     /**
-     * Runs seed after seed until the bug is noticed; fails if it never is, or by a checker that watches over others.
+     * Runs successive seeds until the bug is detected; fails if it is never detected, or is detected by an unexpected
+     * check.
      */
     public void run() {
         runFrom(0);

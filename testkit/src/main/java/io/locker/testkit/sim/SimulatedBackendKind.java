@@ -4,11 +4,11 @@ import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.SimulatedWorld;
 import java.util.Set;
 
-/** What clients agree through in a simulated world. */
+/** The kind of backend that the clients of a simulated world use. */
 public interface SimulatedBackendKind {
 
     /**
-     * Returns what it is called.
+     * Returns the name of this kind.
      *
      * @return a name in capitals
      */
@@ -29,7 +29,7 @@ public interface SimulatedBackendKind {
     String replayTest();
 
     /**
-     * Makes a world.
+     * Creates a world.
      *
      * @param seed what all that happens follows from
      * @param bugs what is wrong in it on purpose

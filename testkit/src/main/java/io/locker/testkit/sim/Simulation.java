@@ -25,13 +25,13 @@ public final class Simulation {
 
     /** The kinds of worlds that need no server. */
     public enum Kind implements SimulatedBackendKind {
-        /** A store that compares and sets. */
+        /** A compare-and-set store. */
         STORE,
         /** A log that every process follows. */
         HOST;
 
         /**
-         * Returns the kind of world that a seed stands for: one in four has a log.
+         * Returns the kind of world for a seed; one seed in four selects a log.
          *
          * @param seed the seed
          * @return the kind
@@ -57,7 +57,7 @@ public final class Simulation {
     }
 
     /**
-     * What came of a run.
+     * The result of a run.
      *
      * @param hash a hash of all that happened, equal for equal runs
      * @param counts how much happened
@@ -68,7 +68,7 @@ public final class Simulation {
     public record Verdict(
             long hash, Counts counts, @Nullable RuntimeException failure, List<String> trace) {
         /**
-         * Returns whether nothing happened that must not.
+         * Returns whether the run ended without a failure.
          *
          * @return whether the run is as it should be
          */
@@ -78,7 +78,7 @@ public final class Simulation {
     }
 
     /**
-     * How much happened.
+     * The statistics of a run.
      *
      * @param events events of the timeline
      * @param grants claims that were granted
@@ -96,7 +96,7 @@ public final class Simulation {
     private final Set<PlantedBug> bugs;
 
     /**
-     * Makes a simulation of the kind that the seed stands for, without any bug planted.
+     * Creates a simulation of the kind that the seed selects, with no planted bugs.
      *
      * @param seed the seed
      */
@@ -105,7 +105,7 @@ public final class Simulation {
     }
 
     /**
-     * Makes a simulation.
+     * Creates a simulation.
      *
      * @param kind what clients agree through
      * @param seed the seed
@@ -122,7 +122,7 @@ public final class Simulation {
     }
 
     /**
-     * Runs it.
+     * Runs the simulation.
      *
      * @return what came of it
      */
@@ -131,7 +131,7 @@ public final class Simulation {
     }
 
     /**
-     * Runs it and keeps its trace as text.
+     * Runs the simulation and keeps its trace as text.
      *
      * @return what came of it, with the trace
      */
@@ -160,7 +160,7 @@ public final class Simulation {
     }
 
     /**
-     * Runs it again and says all that helps to find out what went wrong.
+     * Reruns the simulation and returns a report for diagnosing a failure.
      *
      * @return the seed, the scenario, the last events, what must not have happened, and how to see the whole trace
      */
@@ -187,7 +187,7 @@ public final class Simulation {
     }
 
     /**
-     * Returns how to see the whole trace again.
+     * Returns the command that reproduces the full trace.
      *
      * @return a command to give in the root of the repository
      */

@@ -8,7 +8,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 /**
- * Many seeds, each the whole of one simulated world, run on all processors.
+ * A range of seeds, each of which defines one simulated world, to be run on all processors.
  *
  * @param first the first seed
  * @param count how many seeds
@@ -18,7 +18,7 @@ public record SimulationBatch(long first, long count, LongFunction<Simulation> w
     private static final double NANOS = 1e9;
 
     /**
-     * Makes a batch of the worlds that need no server.
+     * Creates a batch of worlds that need no server.
      *
      * @param first the first seed
      * @param count how many seeds
@@ -28,7 +28,7 @@ public record SimulationBatch(long first, long count, LongFunction<Simulation> w
     }
 
     /**
-     * What came of many seeds.
+     * The combined result of a batch.
      *
      * @param seeds how many worlds were run
      * @param counts how much happened in all of them
@@ -54,7 +54,7 @@ public record SimulationBatch(long first, long count, LongFunction<Simulation> w
         }
 
         /**
-         * Says how much was run.
+         * Returns a one-line summary of the batch.
          *
          * @param elapsed how long it took
          * @return one line
@@ -76,7 +76,7 @@ public record SimulationBatch(long first, long count, LongFunction<Simulation> w
     }
 
     /**
-     * Runs them all.
+     * Runs all seeds of this batch.
      *
      * @return what came of them
      */

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Runs simulations from the command line: {@code SimulationMain FIRST COUNT} runs so many seeds and prints how much
- * happened and a hash of it; {@code SimulationMain SEED} prints the whole trace of one. Ends with 1 if something
- * happened that must not.
+ * Runs simulations from the command line. {@code SimulationMain FIRST COUNT} runs a range of seeds and prints their
+ * statistics and hash; {@code SimulationMain SEED} prints the full trace of one seed. The exit code is 1 if a
+ * simulation fails.
  */
 public final class SimulationMain {
     private static final long AT_A_TIME = 50_000;
@@ -15,7 +15,7 @@ public final class SimulationMain {
     private SimulationMain() {}
 
     /**
-     * Runs.
+     * Runs the simulations that the arguments select.
      *
      * @param args the first seed, and how many; or one seed
      */

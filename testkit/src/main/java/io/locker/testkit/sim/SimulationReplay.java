@@ -13,8 +13,8 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * What {@link Simulation#replayCommand} runs: it replays the seed of {@code -Dlocker.sim.seed}, or some seed, with the
- * bugs of {@code -Dlocker.sim.bugs}, and leaves its whole trace in {@code target/simulation.txt}.
+ * The replay that {@link Simulation#replayCommand} runs. It replays the seed of {@code -Dlocker.sim.seed}, or a default
+ * seed, with the bugs of {@code -Dlocker.sim.bugs}, and writes the full trace to {@code target/simulation.txt}.
  */
 public final class SimulationReplay {
     private static final Path FILE = Path.of("target", "simulation.txt");
@@ -22,7 +22,7 @@ public final class SimulationReplay {
     private SimulationReplay() {}
 
     /**
-     * Replays, and fails if something happened that must not.
+     * Replays the simulation, and fails if it detects a violation.
      *
      * @param worlds makes a simulation of a seed with bugs
      * @throws IOException if the trace cannot be written

@@ -10,7 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** All merging in one world: the callers of each process, and the resource that they share. */
+/** The merging workload of one world: the callers of each process, and the resource that they share. */
 public final class SimMerging {
     private static final int WORLDS_PERMILLE = 100;
 
@@ -55,7 +55,7 @@ public final class SimMerging {
     }
 
     /**
-     * Says whether a caller waits or a worker runs in a living process.
+     * Returns whether a caller is waiting or a worker is running in a live process.
      *
      * @return whether one does
      */
@@ -63,7 +63,7 @@ public final class SimMerging {
         return clients.stream().anyMatch(SimMergingClient::isBusy);
     }
 
-    /** Ends all threads, when the world has ended in any way. */
+    /** Stops all threads after the world has ended, whether normally or not. */
     public void stop() {
         clients.forEach(SimMergingClient::stop);
     }

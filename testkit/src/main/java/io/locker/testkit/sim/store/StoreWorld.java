@@ -28,8 +28,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A world of processes that lock by the store protocol: chaos, then calm, then everybody finishes, and at the end
- * nothing may be left.
+ * A world of processes that use the store protocol. A phase with faults is followed by one without, after which all
+ * callers finish and no state may remain.
  */
 public final class StoreWorld implements SimulatedWorld {
     private static final long INSPECTION = 100 * EventScheduler.MILLI;
@@ -60,7 +60,7 @@ public final class StoreWorld implements SimulatedWorld {
     private boolean draining;
 
     /**
-     * Makes a world.
+     * Creates a world.
      *
      * @param seed what all that happens follows from
      * @param bugs what is wrong in it on purpose

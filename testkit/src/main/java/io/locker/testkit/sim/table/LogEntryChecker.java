@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 
-/** Checks each entry of a log by what it did to the table: order, tokens, and that several locks are had at once. */
+/**
+ * Checks the effect of each log entry on the table: grant order, tokens, and the atomicity of claims on several locks.
+ */
 public final class LogEntryChecker {
     /** What is known of one lock. */
     private static final class LockHistory {
@@ -34,7 +36,7 @@ public final class LogEntryChecker {
     private final LongConsumer broken;
 
     /**
-     * Makes a checker of an empty log.
+     * Creates a checker for an empty log.
      *
      * @param broken hears the tokens of holds that are broken by force
      */
@@ -47,7 +49,7 @@ public final class LogEntryChecker {
     }
 
     /**
-     * Takes that a command was applied.
+     * Records that a command was applied, and checks its effect.
      *
      * @param table what it was applied to
      * @param command the command
@@ -122,7 +124,7 @@ public final class LogEntryChecker {
     }
 
     /**
-     * Takes that the log has lost its latest entries.
+     * Records that the log has lost its latest entries.
      *
      * @param table what is left
      */

@@ -19,7 +19,7 @@ public final class LogWorld extends TableWorld {
     private final TableWorldFaultInjector faults;
 
     /**
-     * Makes a world.
+     * Creates a world.
      *
      * @param seed what all that happens follows from
      * @param bugs what is wrong in it on purpose

@@ -8,13 +8,13 @@ import io.locker.testkit.sim.world.SimProcess;
 import java.util.Set;
 import java.util.function.Function;
 
-/** A world of processes that ask one lock service, each with the lock client that runs in production. */
+/** A world of processes that use one lock service, each through the production lock client. */
 public final class ServiceWorld extends TableWorld {
     private final SimLockService service;
     private final TableWorldFaultInjector faults;
 
     /**
-     * Makes a world.
+     * Creates a world.
      *
      * @param seed what all that happens follows from
      * @param bugs what is wrong in it on purpose

@@ -7,16 +7,16 @@ import io.locker.testkit.sim.world.SeededRandom;
 import java.util.Optional;
 
 /**
- * The service that the processes of a {@link ServiceWorld} ask. The network between them is the world's; what happens
+ * The service that the processes of a {@link ServiceWorld} use. The network between them is the world's; what happens
  * inside the service is its own.
  */
 public interface SimLockService {
 
-    /** The world begins. */
+    /** Starts the service when the world begins. */
     void begin();
 
     /**
-     * A process wants a connection.
+     * Opens a connection for a process.
      *
      * @param listener hears what the service says; the world carries it to the process
      * @return where to say what the process says; empty if nobody is there who serves
@@ -24,17 +24,17 @@ public interface SimLockService {
     Optional<ServiceConnection> connect(ServiceListener listener);
 
     /**
-     * Something goes wrong inside the service.
+     * Injects a fault into the service.
      *
      * @param dice decides what it is
      */
     void fail(SeededRandom dice);
 
-    /** From now on nothing goes wrong, and what went wrong is mended. */
+    /** Stops injecting faults, and repairs the existing ones. */
     void heal();
 
     /**
-     * Returns what the service has promised.
+     * Returns the service's authoritative lock table.
      *
      * @return the table that counts
      */

@@ -30,7 +30,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** A world of processes that share one table of locks: chaos, then everybody finishes, and nothing may be left. */
+/**
+ * A world of processes that share one lock table. After a phase with faults, all callers finish and no state may
+ * remain.
+ */
 public abstract class TableWorld implements SimulatedWorld {
     static final BackendResponse.Failed UNAVAILABLE = new BackendResponse.Failed(ended());
     static final BackendResponse.Failed UNKNOWN =
@@ -102,7 +105,7 @@ public abstract class TableWorld implements SimulatedWorld {
     }
 
     /**
-     * Starts a machine whose clock runs as clocks do here.
+     * Starts a machine whose clock has this world's drift.
      *
      * @param own its chance
      * @return a process on it
@@ -114,7 +117,7 @@ public abstract class TableWorld implements SimulatedWorld {
     }
 
     /**
-     * Makes a network that is as networks are here, and fair once the faults are over.
+     * Creates a link with this world's network conditions, which becomes reliable once the faults have ended.
      *
      * @param own its chance
      * @return the link of one process
@@ -253,7 +256,7 @@ public abstract class TableWorld implements SimulatedWorld {
     }
 
     /**
-     * Returns the chance of this world.
+     * Returns the random number generator of this world.
      *
      * @return the dice
      */

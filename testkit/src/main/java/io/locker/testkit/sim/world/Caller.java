@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain WorkUnderLock work}.
  */
 public final class Caller {
-    /** How far it has come. */
+    /** The state of a caller. */
     public enum State {
-        /** It wants nothing. */
+        /** The caller has no claim. */
         IDLE,
-        /** It waits to be granted. */
+        /** The caller is waiting for a grant. */
         WAITING,
-        /** It holds the lock, as far as it knows. */
+        /** The caller believes that it holds the lock. */
         HOLDING,
         /** It waits for its withdrawal or release to be answered. */
         LEAVING
@@ -57,7 +57,7 @@ public final class Caller {
     private int operations;
 
     /**
-     * Makes a caller that wants nothing yet.
+     * Creates an idle caller.
      *
      * @param world where it lives
      * @param client its process
@@ -73,7 +73,7 @@ public final class Caller {
     }
 
     /**
-     * Lets it want a second lock while it holds one, now and then.
+     * Enables this caller to occasionally request a second lock while it holds one.
      *
      * @return what wants the second
      */
@@ -84,7 +84,7 @@ public final class Caller {
     }
 
     /**
-     * Returns what names it.
+     * Returns the number that identifies this caller.
      *
      * @return its number
      */
@@ -93,7 +93,7 @@ public final class Caller {
     }
 
     /**
-     * Returns its process.
+     * Returns the process of this caller.
      *
      * @return the client
      */
@@ -102,7 +102,7 @@ public final class Caller {
     }
 
     /**
-     * Returns how far it has come.
+     * Returns the state of this caller.
      *
      * @return its state
      */
@@ -111,7 +111,7 @@ public final class Caller {
     }
 
     /**
-     * Returns since when it is in its state.
+     * Returns the time at which this caller entered its current state.
      *
      * @return true time
      */
@@ -132,7 +132,7 @@ public final class Caller {
     }
 
     /**
-     * Says whether a claim is this caller's present one.
+     * Returns whether the given claim is this caller's current claim.
      *
      * @param id the claim
      * @return false also once the caller has heard of its end
@@ -170,7 +170,7 @@ public final class Caller {
         });
     }
 
-    /** Begins to think about what to do next. */
+    /** Schedules this caller's next action. */
     public void live() {
         become(State.IDLE);
         claim = null;
@@ -304,7 +304,7 @@ public final class Caller {
     }
 
     /**
-     * Hears updates about a claim.
+     * Handles an update about a claim.
      *
      * @param update what happened
      * @return whether there will be no more about that claim
@@ -417,7 +417,7 @@ public final class Caller {
     }
 
     /**
-     * Hears that a session is lost, and with it all that it had.
+     * Handles the loss of a session and all its claims.
      *
      * @param lost the session
      */
@@ -439,7 +439,7 @@ public final class Caller {
         }
     }
 
-    /** Complains if it should have heard something by now. */
+    /** Reports a violation if this caller's hold has ended and the caller has not been notified. */
     public void inspect() {
         boolean stale = state == State.HOLDING && lease != null && !lease.isValid();
         if (stale && !client.host().isFrozen()) {
@@ -449,7 +449,7 @@ public final class Caller {
     }
 
     /**
-     * Complains if it still waits at a time at which nobody should.
+     * Reports a violation if this caller has waited longer than the bound.
      *
      * @param bound how long it may wait at most
      * @param from since when at the earliest

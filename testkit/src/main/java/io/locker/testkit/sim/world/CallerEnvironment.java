@@ -5,18 +5,18 @@ import io.locker.statemachine.ClaimId;
 import io.locker.testkit.sim.world.HoldChecker.Holding;
 import java.util.List;
 
-/** What a caller knows of the world it lives in, and whom it tells what it was told. */
+/** A caller's view of its simulated world, to which the caller reports the responses that it receives. */
 public interface CallerEnvironment {
 
     /**
-     * Returns the time.
+     * Returns the event scheduler of the world.
      *
      * @return the timeline
      */
     EventScheduler timeline();
 
     /**
-     * Returns what happened.
+     * Returns the trace of the world.
      *
      * @return the trace
      */
@@ -30,21 +30,21 @@ public interface CallerEnvironment {
     long lease();
 
     /**
-     * Returns what callers are like.
+     * Returns the behaviour of the callers.
      *
      * @return their habits
      */
     CallerHabits habits();
 
     /**
-     * Returns what there is to lock.
+     * Returns the locks of the world.
      *
      * @return at least one lock
      */
     List<LockSpec> locks();
 
     /**
-     * Returns all that callers hold.
+     * Returns the checker that tracks all holds.
      *
      * @return the ledger
      */
@@ -59,28 +59,28 @@ public interface CallerEnvironment {
     boolean has(PlantedBug bug);
 
     /**
-     * Returns whether the backend has a time of its own.
+     * Returns whether the backend has its own clock.
      *
      * @return whether a hold can linger
      */
     boolean hasTime();
 
     /**
-     * Returns whether the faults are over.
+     * Returns whether the faults have ended.
      *
      * @return whether they are
      */
     boolean isHealed();
 
     /**
-     * Returns whether no new operations are to come up.
+     * Returns whether callers must stop starting new operations.
      *
      * @return whether everybody finishes
      */
     boolean isDraining();
 
     /**
-     * Takes that a caller was told of a grant.
+     * Records that a caller was notified of a grant.
      *
      * @param holding the hold
      * @param client its process
@@ -88,7 +88,7 @@ public interface CallerEnvironment {
     void granted(Holding holding, CallerProcess client);
 
     /**
-     * Takes that a caller was handed a hold by another one of its process, without a claim of its own.
+     * Records that a caller received a hold from another caller in its process, without a claim of its own.
      *
      * @param holding the hold
      * @param client its process
@@ -96,7 +96,7 @@ public interface CallerEnvironment {
     void handedOn(Holding holding, CallerProcess client);
 
     /**
-     * Takes that a caller was told that a lock is not free.
+     * Records that a caller was notified that a lock is busy.
      *
      * @param name the lock
      * @param claim the claim
@@ -105,7 +105,7 @@ public interface CallerEnvironment {
     void busy(LockName name, ClaimId claim, long askedAt);
 
     /**
-     * Takes that a caller was told the number of its ticket.
+     * Records that a caller received the number of its ticket.
      *
      * @param name the lock
      * @param claim the claim

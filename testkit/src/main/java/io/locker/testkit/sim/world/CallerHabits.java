@@ -3,7 +3,7 @@ package io.locker.testkit.sim.world;
 import io.locker.protocol.LockOperation;
 
 /**
- * What callers are like. Times are in nanoseconds, chances in a thousand.
+ * The behaviour of the callers in a world. Times are in nanoseconds, chances in a thousand.
  *
  * @param pace how long they take
  * @param impatient how many claims are withdrawn if they wait too long
@@ -17,7 +17,7 @@ public record CallerHabits(Pace pace, int impatient, int breaks, int together, i
     private static final long HECTIC = 8 * EventScheduler.MILLI;
 
     /**
-     * How long they take at most, and how often they come.
+     * The maximum delays of a caller, and its number of operations.
      *
      * @param thinks between two operations
      * @param holds between two acts of a holder
@@ -27,7 +27,7 @@ public record CallerHabits(Pace pace, int impatient, int breaks, int together, i
     public record Pace(long thinks, long holds, long waits, int operations) {}
 
     /**
-     * Throws for habits.
+     * Returns random habits.
      *
      * @param dice chance
      * @return habits of callers that want one lock at a time
@@ -45,7 +45,7 @@ public record CallerHabits(Pace pace, int impatient, int breaks, int together, i
     }
 
     /**
-     * Throws for habits of callers that hold for longer than a lease.
+     * Returns random habits for callers that hold a lock for longer than a lease.
      *
      * @param dice chance
      * @return habits of callers that want one lock at a time
@@ -60,7 +60,7 @@ public record CallerHabits(Pace pace, int impatient, int breaks, int together, i
     }
 
     /**
-     * Throws for habits.
+     * Returns a copy of these habits with a random chance of requesting several locks.
      *
      * @param dice chance
      * @return the same habits of callers that may want several locks

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The process that a caller is a thread of: it takes operations and tells the caller the updates. */
+/** The simulated process of a caller, which accepts operations and delivers updates to the caller. */
 public interface CallerProcess {
 
     /**
-     * Returns which process it is.
+     * Returns the number that identifies this process.
      *
      * @return its number, never used again
      */
     int number();
 
     /**
-     * Returns the process as a thing that freezes and crashes.
+     * Returns the underlying process, which can freeze and crash.
      *
      * @return the host
      */
@@ -34,7 +34,7 @@ public interface CallerProcess {
     ClientSession session();
 
     /**
-     * Takes an operation.
+     * Submits an operation on behalf of a caller.
      *
      * @param name the lock
      * @param operation what is wanted
@@ -43,7 +43,7 @@ public interface CallerProcess {
     void want(LockName name, LockOperation operation, Caller caller);
 
     /**
-     * Takes an operation about a claim with work. Only the {@linkplain #listen listener} hears the updates about it.
+     * Submits an operation for a claim with work. Only the {@linkplain #listen listener} hears the updates about it.
      *
      * @param name the lock
      * @param operation what is wanted
@@ -51,7 +51,7 @@ public interface CallerProcess {
     void submit(LockName name, LockOperation operation);
 
     /**
-     * Has all updates and all losses of sessions told to a listener, beside the callers.
+     * Registers a listener that receives all updates and session losses, in addition to the callers.
      *
      * @param listener the listener
      */
@@ -66,7 +66,7 @@ public interface CallerProcess {
     void readWaitingWork(LockName name, Consumer<List<Claim>> found);
 
     /**
-     * Says whether {@link #readWaitingWork} asks the backend each time.
+     * Returns whether {@link #readWaitingWork} queries the backend on every call.
      *
      * @return true for a service
      */
@@ -75,14 +75,14 @@ public interface CallerProcess {
     }
 
     /**
-     * Returns how long a message of this process takes now.
+     * Returns the current network delay for a message from this process.
      *
      * @return nanoseconds, or {@link NetworkLink#NEVER}
      */
     long delay();
 
     /**
-     * Takes several operations before it sends any of them. That matters only where it changes the requests.
+     * Collects several operations before sending any of them. That matters only where it changes the requests.
      *
      * @param operations calls {@link #want} for each
      */
@@ -91,7 +91,7 @@ public interface CallerProcess {
     }
 
     /**
-     * Has the updates about a claim told to another caller.
+     * Redirects the updates about a claim to another caller.
      *
      * @param claim the claim
      * @param caller who hears them from now on

@@ -2,9 +2,9 @@ package io.locker.testkit.sim.world;
 
 import io.locker.protocol.ClaimUpdate;
 
-/** Hears what a simulated process learns about its claims. */
+/** A listener for updates about the claims of a simulated process. */
 public interface ClaimListener {
-    /** Ignores everything. */
+    /** A listener that ignores all notifications. */
     ClaimListener NOBODY = new ClaimListener() {
         @Override
         public void hear(ClaimUpdate update) {}
@@ -14,14 +14,14 @@ public interface ClaimListener {
     };
 
     /**
-     * Takes an update about any claim of the process.
+     * Handles an update about any claim of the process.
      *
      * @param update the update
      */
     void hear(ClaimUpdate update);
 
     /**
-     * Takes the loss of a session, and of its holds.
+     * Handles the loss of a session and its holds.
      *
      * @param lost the session
      */

@@ -7,7 +7,7 @@ import io.locker.spi.StoreSessions.NewSession;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One session of a simulated process, and what its holders believe of it. */
+/** A session of a simulated process, as its holders see it. */
 public final class ClientSession implements HoldChecker.Validity {
     private final SessionLifecycle keeper;
     private final LocalClock clock;
@@ -23,7 +23,7 @@ public final class ClientSession implements HoldChecker.Validity {
     private long claims;
 
     /**
-     * Makes a session that is not open yet.
+     * Creates a session that is not open yet.
      *
      * @param session what to open
      * @param clock the clock of its process
@@ -39,7 +39,7 @@ public final class ClientSession implements HoldChecker.Validity {
     }
 
     /**
-     * Returns which session it is.
+     * Returns the id of this session.
      *
      * @return its id
      */
@@ -48,7 +48,7 @@ public final class ClientSession implements HoldChecker.Validity {
     }
 
     /**
-     * Draws the number of a claim.
+     * Returns the next claim number.
      *
      * @return a number never used before in this session
      */
@@ -58,7 +58,7 @@ public final class ClientSession implements HoldChecker.Validity {
     }
 
     /**
-     * Says what to ask the store now.
+     * Returns the request to send to the store now, if any.
      *
      * @return what to send; null if there is nothing to send now
      */
@@ -75,7 +75,7 @@ public final class ClientSession implements HoldChecker.Validity {
     }
 
     /**
-     * Takes the answer to what {@link #next} said.
+     * Handles the response to the request that {@link #next} returned.
      *
      * @param response the answer
      */
@@ -95,14 +95,15 @@ public final class ClientSession implements HoldChecker.Validity {
         }
     }
 
-    /** The backend says, without having been asked, that it is over. */
+    /** Handles an unsolicited notification from the backend that this session has ended. */
     public void toldOver() {
         keeper.toldOver(clock.now());
         believed = clock.now();
     }
 
     /**
-     * Takes an answer that came after it was given up: to what was sent last, if that is the bug.
+     * Handles a response that arrived after its request timed out; a planted bug mistakes it for the response to the
+     * latest request.
      *
      * @param response the answer
      */
@@ -114,14 +115,14 @@ public final class ClientSession implements HoldChecker.Validity {
         }
     }
 
-    /** Ends the session as its owner wants. */
+    /** Closes this session at its owner's request. */
     public void close() {
         keeper.close(clock.now());
         believed = clock.now();
     }
 
     /**
-     * Says when to call {@link #next} again.
+     * Returns the time at which to call {@link #next} again.
      *
      * @return the time on the clock of the process
      */
@@ -137,7 +138,7 @@ public final class ClientSession implements HoldChecker.Validity {
     }
 
     /**
-     * Returns whether nothing is left to do.
+     * Returns whether this session has ended and needs no further requests.
      *
      * @return whether the backend knows that it is over, or will find out by itself
      */
@@ -166,13 +167,13 @@ public final class ClientSession implements HoldChecker.Validity {
         return judged;
     }
 
-    /** Takes that something happened that no lease can survive. */
+    /** Records a fault that no lease can survive. */
     public void forgive() {
         judged = false;
     }
 
     /**
-     * Returns whether it is open and not lost.
+     * Returns whether this session is open and not lost.
      *
      * @return whether it is
      */
@@ -181,7 +182,7 @@ public final class ClientSession implements HoldChecker.Validity {
     }
 
     /**
-     * Returns whether its loss has to be told now; once.
+     * Returns whether the loss of this session must be reported now, which is true at most once.
      *
      * @return whether it is lost and nobody was told
      */

@@ -1,7 +1,7 @@
 package io.locker.testkit.sim.world;
 
 /**
- * How the clocks of a world run.
+ * The drift of the clocks in a world.
  *
  * @param most by how many millionths they run fast or slow at most
  * @param extreme whether each of them runs as fast or as slow as it can
@@ -9,7 +9,7 @@ package io.locker.testkit.sim.world;
 public record ClockDrift(int most, boolean extreme) {
 
     /**
-     * Throws for one clock.
+     * Returns a random drift for one clock.
      *
      * @param dice chance
      * @return by how many millionths it runs fast; negative if slow

@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * The time of a simulated world: a queue of events, each run at its moment. Time passes only from one event to the
- * next. Events of one moment run in the order in which they were planned.
+ * The timeline of a simulated world: a queue of events, each of which runs at its scheduled time. Time passes only from
+ * one event to the next. Events of one moment run in the order in which they were planned.
  */
 public final class EventScheduler {
     /** One microsecond, in nanoseconds. */
@@ -26,11 +26,11 @@ public final class EventScheduler {
     private long planned;
     private long done;
 
-    /** Makes a timeline that begins at zero. */
+    /** Creates a timeline that begins at zero. */
     public EventScheduler() {}
 
     /**
-     * Returns the true time of the world, which nobody inside can read.
+     * Returns the true time of the world, which simulated processes cannot read.
      *
      * @return nanoseconds since the beginning
      */
@@ -39,7 +39,7 @@ public final class EventScheduler {
     }
 
     /**
-     * Returns how many events have been run.
+     * Returns the number of events that have run.
      *
      * @return the number
      */
@@ -48,7 +48,7 @@ public final class EventScheduler {
     }
 
     /**
-     * Plans an event.
+     * Schedules an event at the given time.
      *
      * @param at when; a moment that has passed means now
      * @param act what happens
@@ -59,7 +59,7 @@ public final class EventScheduler {
     }
 
     /**
-     * Plans an event.
+     * Schedules an event after the given delay.
      *
      * @param delay how far from now
      * @param act what happens
@@ -88,7 +88,7 @@ public final class EventScheduler {
     }
 
     /**
-     * Runs all events up to a moment.
+     * Runs all events up to the given time.
      *
      * @param until the moment
      */

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * All that callers were told of grants: checks that no two holds that exclude each other are valid at one true time,
- * and that their tokens increase.
+ * Checks the grants reported to callers: conflicting holds must never be valid at the same true time, and their tokens
+ * must increase.
  */
 public final class HoldChecker {
-    /** Whether a hold is good, by the clock of its holder. */
+    /** The validity of a hold, according to its holder's clock. */
     public interface Validity {
 
         /**
@@ -36,7 +36,7 @@ public final class HoldChecker {
     }
 
     /**
-     * A hold as its holder knows it.
+     * A hold as seen by its holder.
      *
      * @param name the lock
      * @param claim the claim of the caller
@@ -77,11 +77,11 @@ public final class HoldChecker {
     private final Set<Long> broken = new TreeSet<>();
     private long grants;
 
-    /** Makes an empty ledger. */
+    /** Creates a checker with no holds. */
     public HoldChecker() {}
 
     /**
-     * Takes that a caller was told of a grant for its claim.
+     * Records that a caller was notified of a grant for its claim.
      *
      * @param holding the hold
      */
@@ -96,7 +96,7 @@ public final class HoldChecker {
     }
 
     /**
-     * Takes that a hold begins: a grant, or a change of mode.
+     * Records the start of a hold, after a grant or a change of mode.
      *
      * @param holding the hold
      */
@@ -169,7 +169,7 @@ public final class HoldChecker {
     }
 
     /**
-     * Takes that a hold is over, as its holder knows.
+     * Records that a hold has ended, as seen by its holder.
      *
      * @param holding the hold
      */
@@ -181,7 +181,7 @@ public final class HoldChecker {
     }
 
     /**
-     * Takes that an administrator broke a hold: what its holder does until it is told is nobody's fault.
+     * Records that an administrator broke a hold, so that its holder causes no violation before it is notified.
      *
      * @param token the token of the hold
      */
@@ -190,7 +190,7 @@ public final class HoldChecker {
     }
 
     /**
-     * Returns how many claims were granted.
+     * Returns the number of claims that were granted.
      *
      * @return the number
      */

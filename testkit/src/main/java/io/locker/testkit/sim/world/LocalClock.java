@@ -1,6 +1,6 @@
 package io.locker.testkit.sim.world;
 
-/** The monotonic clock of one machine: it began somewhere, runs a little fast or slow, and may stand still. */
+/** The monotonic clock of one machine, which has an arbitrary origin, drifts slightly, and may stop. */
 public final class LocalClock {
     private static final long MILLION = 1_000_000L;
 
@@ -10,7 +10,7 @@ public final class LocalClock {
     private long stoodStill;
 
     /**
-     * Makes a clock.
+     * Creates a clock.
      *
      * @param timeline the true time
      * @param origin what it shows at the beginning
@@ -23,7 +23,7 @@ public final class LocalClock {
     }
 
     /**
-     * Returns what the clock shows now.
+     * Returns the current time of this clock.
      *
      * @return nanoseconds since some moment
      */
@@ -36,7 +36,7 @@ public final class LocalClock {
     }
 
     /**
-     * Returns the true time at which the clock will show a moment, if it does not stand still until then.
+     * Returns the true time at which this clock will reach the given time, assuming that it does not stop.
      *
      * @param local the moment on this clock
      * @return the earliest true time at which it shows that moment or a later one
@@ -51,7 +51,7 @@ public final class LocalClock {
     }
 
     /**
-     * Makes the clock miss time that has passed, as on a machine that was suspended.
+     * Excludes a period of elapsed time from this clock, as on a machine that was suspended.
      *
      * @param nanos how much
      */

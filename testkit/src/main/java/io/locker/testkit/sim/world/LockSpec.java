@@ -14,7 +14,7 @@ import io.locker.statemachine.Demand;
 public record LockSpec(LockName name, Kind kind, int permits) {
     private static final int MOST_PERMITS = 3;
 
-    /** What a lock is used as. */
+    /** The way in which a lock is used. */
     public enum Kind {
         /** Exclusive holds only. */
         MUTEX,
@@ -25,7 +25,7 @@ public record LockSpec(LockName name, Kind kind, int permits) {
     }
 
     /**
-     * Throws for a lock.
+     * Returns a random lock.
      *
      * @param number what it is called after
      * @param dice chance
@@ -37,7 +37,7 @@ public record LockSpec(LockName name, Kind kind, int permits) {
     }
 
     /**
-     * Makes a lock for exclusive holds only.
+     * Creates a lock for exclusive holds only.
      *
      * @return the lock
      */

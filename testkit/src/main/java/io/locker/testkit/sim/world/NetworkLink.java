@@ -1,12 +1,12 @@
 package io.locker.testkit.sim.world;
 
 /**
- * The network between one process and what it talks to. Each message takes its own time, so that messages overtake each
+ * The network between one process and its backend. Each message takes its own time, so that messages overtake each
  * other; it may be lost, or come long after anybody waits for it.
  */
 public final class NetworkLink {
     /**
-     * How the network behaves. Times are in nanoseconds.
+     * The delays and fault rates of a network. Times are in nanoseconds.
      *
      * @param least the shortest time a message takes
      * @param most the longest time a message takes, unless it is late
@@ -16,7 +16,7 @@ public final class NetworkLink {
      */
     public record NetworkConditions(long least, long most, int lost, int late, long latest) {
         /**
-         * Throws for a network.
+         * Returns random network conditions.
          *
          * @param dice chance
          * @return how it behaves
@@ -31,7 +31,7 @@ public final class NetworkLink {
         }
 
         /**
-         * Throws for a network that is as fast as can be while nothing is wrong with it.
+         * Returns random network conditions with minimal delays in the absence of faults.
          *
          * @param dice chance
          * @return how it behaves
@@ -43,7 +43,7 @@ public final class NetworkLink {
         }
 
         /**
-         * Returns the same network when all its messages are late.
+         * Returns a copy of these conditions in which all messages are late.
          *
          * @return nothing lost, everything late
          */
@@ -52,7 +52,7 @@ public final class NetworkLink {
         }
 
         /**
-         * Returns the same network without faults.
+         * Returns a copy of these conditions without faults.
          *
          * @return nothing lost, nothing late
          */
@@ -61,7 +61,7 @@ public final class NetworkLink {
         }
     }
 
-    /** What {@link #fate} says of a message that never arrives. */
+    /** The value that {@link #fate} returns for a message that never arrives. */
     public static final long NEVER = -1;
 
     private final SeededRandom dice;
@@ -70,7 +70,7 @@ public final class NetworkLink {
     private boolean inCut;
 
     /**
-     * Makes a link that works.
+     * Creates a connected link.
      *
      * @param dice its own chance
      * @param weather how it behaves
@@ -81,7 +81,7 @@ public final class NetworkLink {
     }
 
     /**
-     * Cuts the link, one way or both, or mends it.
+     * Cuts the link in one or both directions, or restores it.
      *
      * @param out whether messages from the process are lost
      * @param in whether messages to the process are lost
@@ -92,7 +92,7 @@ public final class NetworkLink {
     }
 
     /**
-     * Changes how the network behaves.
+     * Sets the network conditions.
      *
      * @param next from now on
      */
@@ -101,7 +101,7 @@ public final class NetworkLink {
     }
 
     /**
-     * Returns the shortest time a message takes.
+     * Returns the minimum delay of a message.
      *
      * @return nanoseconds
      */
@@ -110,7 +110,7 @@ public final class NetworkLink {
     }
 
     /**
-     * Decides what becomes of a message that is sent now.
+     * Returns the delay of a message that is sent now, or {@link #NEVER} if it is lost.
      *
      * @param out whether it comes from the process
      * @return after how many nanoseconds it arrives, or {@link #NEVER}

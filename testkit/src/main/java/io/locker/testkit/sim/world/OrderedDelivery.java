@@ -5,7 +5,10 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** Things that happen to one receiver in the order in which they were sent, also after it stood still. */
+/**
+ * A channel that delivers actions to one receiver in the order in which they were sent, even after the receiver was
+ * frozen.
+ */
 public final class OrderedDelivery {
     private final EventScheduler timeline;
     private final Consumer<Runnable> receiver;
@@ -13,7 +16,7 @@ public final class OrderedDelivery {
     private long last;
 
     /**
-     * Makes a delivery of which nothing is on its way.
+     * Creates a channel with no pending actions.
      *
      * @param timeline the true time
      * @param receiver runs things when it is able to, perhaps in another order, such as {@link SimProcess#run}
@@ -24,7 +27,7 @@ public final class OrderedDelivery {
     }
 
     /**
-     * Sends something.
+     * Sends an action, to be delivered after the given delay.
      *
      * @param delay how long it takes, unless what was sent before takes longer
      * @param act what happens then

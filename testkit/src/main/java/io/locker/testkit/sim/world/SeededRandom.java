@@ -3,7 +3,7 @@ package io.locker.testkit.sim.world;
 import java.util.List;
 
 /**
- * Chance that comes from a seed: the same seed gives the same chances on every machine and every Java.
+ * A pseudorandom number generator that produces the same sequence for a seed on every machine and Java version.
  *
  * @see <a href="https://doi.org/10.1145/2714064.2660195">Steele, Lea and Flood, Fast splittable pseudorandom number
  *     generators, OOPSLA 2014</a>
@@ -16,7 +16,7 @@ public final class SeededRandom {
     private long state;
 
     /**
-     * Makes dice.
+     * Creates a generator with the given seed.
      *
      * @param seed what all throws follow from
      */
@@ -25,7 +25,7 @@ public final class SeededRandom {
     }
 
     /**
-     * Mixes the bits of a number so that near numbers become far ones.
+     * Mixes the bits of a number, so that similar inputs produce very different results.
      *
      * @param value the number
      * @return another one
@@ -37,7 +37,7 @@ public final class SeededRandom {
     }
 
     /**
-     * Makes dice that go their own way from here on.
+     * Returns a new generator that is independent of this one.
      *
      * @return the other dice
      */
@@ -46,7 +46,7 @@ public final class SeededRandom {
     }
 
     /**
-     * Throws 64 bits.
+     * Returns 64 random bits.
      *
      * @return any number
      */
@@ -56,7 +56,7 @@ public final class SeededRandom {
     }
 
     /**
-     * Throws a small number.
+     * Returns a random number from zero (inclusive) to the bound (exclusive).
      *
      * @param bound more than zero
      * @return a number from 0 to below the bound
@@ -66,7 +66,7 @@ public final class SeededRandom {
     }
 
     /**
-     * Throws a number in a range.
+     * Returns a random number in the given inclusive range.
      *
      * @param least the least
      * @param most the most, not less than the least
@@ -77,7 +77,7 @@ public final class SeededRandom {
     }
 
     /**
-     * Throws for something that happens now and then.
+     * Returns {@code true} with the given probability, in thousandths.
      *
      * @param permille how often in a thousand
      * @return whether it happens
@@ -87,7 +87,7 @@ public final class SeededRandom {
     }
 
     /**
-     * Throws for one of several things.
+     * Returns a random element of a list.
      *
      * @param things the things; at least one
      * @param <T> their type

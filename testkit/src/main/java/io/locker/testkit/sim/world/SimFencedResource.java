@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The thing that a lock protects: it accepts a write with a token not lower than any it has seen, and refuses others.
- * What it accepted is judged by itself, so that a resource without a guard is noticed.
+ * A simulated resource that accepts a write only if its token is at least as great as any token seen before. What it
+ * accepted is judged by itself, so that a resource without a guard is noticed.
  */
 public final class SimFencedResource {
     private final Trace trace;
@@ -15,7 +15,7 @@ public final class SimFencedResource {
     private long refused;
 
     /**
-     * Makes a resource.
+     * Creates a resource.
      *
      * @param trace where to note what happens
      * @param guarded whether it looks at tokens at all
@@ -26,7 +26,7 @@ public final class SimFencedResource {
     }
 
     /**
-     * Takes a write.
+     * Handles a write with the given token.
      *
      * @param name what the lock is called
      * @param token the token of the hold that wrote
@@ -50,7 +50,7 @@ public final class SimFencedResource {
     }
 
     /**
-     * Returns how many writes were refused.
+     * Returns the number of refused writes.
      *
      * @return the number
      */

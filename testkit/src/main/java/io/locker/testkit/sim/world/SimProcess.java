@@ -31,7 +31,7 @@ public final class SimProcess {
     }
 
     /**
-     * Returns its clock.
+     * Returns the clock of this process.
      *
      * @return the clock
      */
@@ -40,7 +40,7 @@ public final class SimProcess {
     }
 
     /**
-     * Plans something that the process does itself.
+     * Schedules an action of this process after the given delay.
      *
      * @param delay how far from now
      * @param act what it does
@@ -50,7 +50,7 @@ public final class SimProcess {
     }
 
     /**
-     * Plans something that the process does when its clock shows a moment.
+     * Schedules an action of this process for the given time on its own clock.
      *
      * @param local the moment
      * @param act what it does
@@ -60,7 +60,7 @@ public final class SimProcess {
     }
 
     /**
-     * Does something on the process now, or when it is able to.
+     * Runs an action on this process now, or when the process is thawed.
      *
      * @param act what it does
      */
@@ -76,7 +76,7 @@ public final class SimProcess {
     }
 
     /**
-     * Makes the process stand still.
+     * Freezes this process.
      *
      * @param withClock whether its clock stands still too, as on a machine that is suspended
      */
@@ -86,7 +86,7 @@ public final class SimProcess {
         frozenAt = timeline.now();
     }
 
-    /** Lets it go on, with all that has come up meanwhile. */
+    /** Resumes this process, and runs the actions that became due while it was frozen. */
     public void thaw() {
         if (!frozen) {
             return;
@@ -102,14 +102,14 @@ public final class SimProcess {
         }
     }
 
-    /** Ends the process; all that it knew is lost. */
+    /** Crashes this process, which loses all its state. */
     public void crash() {
         gone = true;
         backlog.clear();
     }
 
     /**
-     * Returns whether it stands still.
+     * Returns whether this process is frozen.
      *
      * @return whether it does
      */
@@ -118,7 +118,7 @@ public final class SimProcess {
     }
 
     /**
-     * Returns whether it has ended.
+     * Returns whether this process has ended.
      *
      * @return whether it has
      */

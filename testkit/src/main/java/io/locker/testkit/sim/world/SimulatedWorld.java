@@ -1,13 +1,13 @@
 package io.locker.testkit.sim.world;
 
-/** A world that can be run from its beginning to its end, once. */
+/** A simulated world that can be run once, from start to end. */
 public interface SimulatedWorld extends CallerEnvironment {
 
-    /** Lets everything happen; a {@link Violation} says what must not. */
+    /** Runs the world to its end, and throws a {@link Violation} if a check fails. */
     void run();
 
     /**
-     * Returns how many faults happened.
+     * Returns the number of injected faults.
      *
      * @return the number, without those of the network
      */

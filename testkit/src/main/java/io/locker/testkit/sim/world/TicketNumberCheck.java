@@ -6,22 +6,22 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Checks the numbers that tickets were told. They begin anew when nobody is at a lock. */
+/** Checks the numbers that are assigned to tickets. They begin anew when nobody is at a lock. */
 public final class TicketNumberCheck {
     private final Map<LockName, Map<Long, ClaimId>> told = new HashMap<>();
 
     private boolean closed;
 
-    /** Makes an empty book. */
+    /** Creates a check with no tickets. */
     public TicketNumberCheck() {}
 
-    /** From now on checks nothing: the backend has lost entries, and with them who drew which number. */
+    /** Disables this check, because the backend has lost entries and with them the assigned numbers. */
     public void close() {
         closed = true;
     }
 
     /**
-     * Takes that a ticket was told its number.
+     * Records that a ticket received its number.
      *
      * @param name the lock
      * @param claim the ticket's claim

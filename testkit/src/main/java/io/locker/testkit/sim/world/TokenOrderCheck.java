@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The tokens that one lock ever gave: checks that a later one is greater than all that it excludes. */
+/** Checks that each token of a lock is greater than the tokens of all earlier conflicting grants. */
 public final class TokenOrderCheck {
     private final LockName name;
     private final Map<LockMode, Long> greatest = new EnumMap<>(LockMode.class);
     private final Map<ClaimId, List<Long>> byClaim = new TreeMap<>();
 
     /**
-     * Makes an empty book.
+     * Creates a check with no grants.
      *
      * @param name the lock
      */
@@ -26,7 +26,7 @@ public final class TokenOrderCheck {
     }
 
     /**
-     * Takes grants that were made at one moment, and so do not exclude each other.
+     * Records grants that were issued together, and therefore do not conflict.
      *
      * @param grants the grants
      */
@@ -51,7 +51,7 @@ public final class TokenOrderCheck {
     }
 
     /**
-     * Returns the tokens that a claim was given, one after the other.
+     * Returns the tokens that a claim received, in order.
      *
      * @param claim the claim
      * @return its tokens; its holder may not have heard of the last ones

@@ -4,10 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What happened in a world, in order: always as a hash, so that two runs can be compared, and as text when a run is
- * replayed.
- */
+/** The ordered events of a world, always kept as a hash for comparing runs, and also as text during a replay. */
 public final class Trace {
     private final EventScheduler timeline;
     private final boolean keepsText;
@@ -15,7 +12,7 @@ public final class Trace {
     private long hash;
 
     /**
-     * Makes an empty trace.
+     * Creates an empty trace.
      *
      * @param timeline the time of the world
      * @param keepsText whether to keep the text too
@@ -26,7 +23,7 @@ public final class Trace {
     }
 
     /**
-     * Adds something that happened.
+     * Records an event with a numeric detail.
      *
      * @param what what it is, in constant words
      * @param who whom it happened to, as a number
@@ -40,7 +37,7 @@ public final class Trace {
     }
 
     /**
-     * Adds something that happened.
+     * Records an event with a textual detail.
      *
      * @param what what it is, in constant words
      * @param who whom it happened to, as a number
@@ -54,7 +51,7 @@ public final class Trace {
     }
 
     /**
-     * Adds something that happened, of which the text alone says more.
+     * Records an event whose detail appears in the text but not in the hash.
      *
      * @param what what it is, in constant words
      * @param who whom it happened to, as a number
@@ -84,7 +81,7 @@ public final class Trace {
     }
 
     /**
-     * Returns the hash of all that happened so far.
+     * Returns the hash of all events so far.
      *
      * @return the hash
      */
@@ -93,7 +90,7 @@ public final class Trace {
     }
 
     /**
-     * Returns the text of what happened.
+     * Returns the events as lines of text.
      *
      * @return one line for each event, oldest first; none if the text is not kept
      */

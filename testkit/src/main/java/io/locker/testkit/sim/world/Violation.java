@@ -1,13 +1,13 @@
 package io.locker.testkit.sim.world;
 
-/** Something happened in a world that must never happen. */
+/** Thrown when a simulated world violates a checked property. */
 public final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final CheckedProperty checker;
 
     /**
-     * Makes a violation.
+     * Creates a violation of the given property.
      *
      * @param checker who noticed
      * @param message one constant sentence, then fields
@@ -18,7 +18,7 @@ public final class Violation extends RuntimeException {
     }
 
     /**
-     * Returns who noticed.
+     * Returns the property that was violated.
      *
      * @return the checker
      */
