@@ -133,7 +133,7 @@ public final class ClaimThenVerify<C> implements AutoCloseable {
                             Loss.Reason.BROKEN,
                             hold.name(),
                             hold.token(),
-                            "The store does not know the hold. " + now.explain()),
+                            "The backend has no record of the hold. " + now.explain()),
                     null,
                     null);
         }

@@ -46,7 +46,7 @@ final class ClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw CommandException.usage("locker cluster needs a command: status, add, remove, transfer or backup."
+        throw CommandException.usage("locker cluster requires a command: status, add, remove, transfer or backup."
                 + " help=locker help cluster");
     }
 
@@ -55,7 +55,7 @@ final class ClusterCommand implements Callable<Integer> {
         // Whoever has another address does not have what the client needs either.
         if (!CliLockerFactory.scheme(at).matches("lockers?")) {
             throw CommandException.usage(
-                    "Only Locker's own server has nodes to administer; name it with --at locker://host. at=" + at);
+                    "locker cluster requires the address of a lock server, such as --at locker://host. at=" + at);
         }
         return ClusterAdminClient.open(at, timeout);
     }

@@ -34,7 +34,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
     @Mixin
     CommonOptions where = new CommonOptions();
 
-    @Option(names = "--json", description = "One JSON object a line.")
+    @Option(names = "--json", description = "Print one JSON object per line.")
     boolean json;
 
     @Option(names = "--check", description = "Exit with 69 unless all members serve or follow without lag.")
@@ -57,7 +57,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
     private static String verdict(Health health) {
         if (!health.serves()) {
-            return "No node serves; do not stop a node.";
+            return "No node is serving requests; do not stop any node.";
         }
         if (!health.isHealthy()) {
             return "Not all members are healthy; do not stop another node. unhealthy="

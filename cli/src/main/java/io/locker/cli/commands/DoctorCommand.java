@@ -28,7 +28,7 @@ final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
-            description = "The start of the scratch lock's name. Default: locker-doctor/.")
+            description = "The prefix of the scratch lock's name. Default: locker-doctor/.")
     String prefix = "locker-doctor/";
 
     @Override

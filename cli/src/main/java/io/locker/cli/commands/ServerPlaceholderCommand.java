@@ -15,6 +15,7 @@ final class ServerPlaceholderCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        throw CommandException.usage("The server is not in this jar; start it with the script: locker server.");
+        throw CommandException.usage(
+                "The server is not in this jar; start it with the launcher script: locker server.");
     }
 }

@@ -20,7 +20,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code locker top}: the overview of {@code locker ui} in a terminal. */
-@Command(name = "top", description = "Shows the longest waits, wait cycles and failed jobs live.", sortOptions = false)
+@Command(
+        name = "top",
+        description = "Shows a live view of the longest waits, wait cycles and failed jobs.",
+        sortOptions = false)
 final class TopCommand implements Callable<Integer> {
     private static final int DEFAULT_LOCKS = 20;
     private static final long STARTING_MILLIS = 100;
@@ -32,7 +35,10 @@ final class TopCommand implements Callable<Integer> {
     @Option(names = "--once", description = "Print one plain frame. The default if the output is not a terminal.")
     boolean once;
 
-    @Option(names = "--limit", paramLabel = "N", description = "The most locks to list. Default: 20, or all that fit.")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "The maximum number of locks. Default: 20, or all that fit.")
     @Nullable
     Integer limit;
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code locker ui}: serves the web page for any backend, until a signal ends it. */
-@Command(name = "ui", description = "Serves a web page that shows locks, waits and jobs live.", sortOptions = false)
+@Command(name = "ui", description = "Serves a live web view of locks, waits and jobs.", sortOptions = false)
 final class UiCommand implements Callable<Integer> {
     private static final Pattern LISTEN = Pattern.compile("(?:(\\[.+]|[^:]+):)?([0-9]{1,5})");
 
@@ -54,7 +54,7 @@ final class UiCommand implements Callable<Integer> {
 
     private void startDemo() throws InterruptedException {
         if (where.at != null) {
-            throw CommandException.usage("--demo uses a temporary directory of its own; leave out --at.");
+            throw CommandException.usage("--demo cannot be combined with --at, because it uses a temporary directory.");
         }
         where.at = SampleActivity.start();
         allowBreak = true;
@@ -74,7 +74,7 @@ final class UiCommand implements Callable<Integer> {
         } catch (IOException e) {
             throw new CommandException(
                     ExitCode.UNAVAILABLE,
-                    "Cannot listen; choose another address with --listen. listen=" + listen + " detail="
+                    "Cannot listen on the address; choose another with --listen. listen=" + listen + " detail="
                             + e.getMessage());
         }
     }

@@ -21,8 +21,8 @@ enum Act {
     MERGING(
             4,
             "Merging",
-            "Dave has the lock, and his process is killed. Whoever gets the lock next puts in the bags of all, with one"
-                    + " opening.");
+            "Dave has the lock, and his process is killed. The next holder puts in everyone's bags, opening the"
+                    + " locker once.");
 
     /** Somebody who has no lane of his own, because he does not stay: what he does is seen at the locker. */
     static final String GUEST = "Dave";

@@ -90,7 +90,7 @@ public final class Demo {
             Files.writeString(svg, picture);
         } catch (IOException e) {
             throw new CommandException(
-                    ExitCode.IO_ERROR, "Cannot write the picture. --svg=" + svg + " reason=" + e.getMessage());
+                    ExitCode.IO_ERROR, "Cannot write the SVG file. --svg=" + svg + " reason=" + e.getMessage());
         }
     }
 
@@ -98,7 +98,7 @@ public final class Demo {
     private static void checkWritable(Path svg) {
         Path there = Files.exists(svg) ? svg : svg.toAbsolutePath().getParent();
         if (there == null || !Files.isWritable(there) || Files.isDirectory(svg)) {
-            throw CommandException.usage("Cannot write the picture to this path. --svg=" + svg);
+            throw CommandException.usage("Cannot write the SVG file to this path. --svg=" + svg);
         }
     }
 

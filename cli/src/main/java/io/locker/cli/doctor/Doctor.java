@@ -68,7 +68,7 @@ public final class Doctor {
                         List.of(Check.CONNECTION, Check.RIGHTS, Check.ACQUIRE, Check.HAND_OVER),
                         "Locker has not been used at this address; add --create to set it up and try a lock.");
             }
-            fillIn(ALWAYS_LISTED, "This backend does not reveal that to a client.");
+            fillIn(ALWAYS_LISTED, "The backend does not expose this information to clients.");
         } catch (LockException e) {
             failureCode = reportFailure(e);
             fillIn(ALWAYS_LISTED, "The backend could not be used.");
@@ -113,9 +113,10 @@ public final class Doctor {
                 String.valueOf(failure.getMessage()),
                 Guarantee.PROGRESS,
                 isRefusal
-                        ? "Check the login, and grant the permissions that the backend's page lists. If the user may"
-                                + " take only certain locks, add --prefix."
-                        : "Check the address, the login and the server. The backend's page explains its errors.");
+                        ? "Check the login, and grant the permissions that the backend's documentation lists. If the"
+                                + " user may take only certain locks, add --prefix."
+                        : "Check the address, the login and the server. The backend's documentation explains its"
+                                + " errors.");
         return isRefusal ? ExitCode.NOT_PERMITTED : ExitCode.UNAVAILABLE;
     }
 

@@ -84,9 +84,10 @@ final class LockTrial {
         if (!isGreater) {
             checkup.finding(
                     Check.HAND_OVER,
-                    "The later holder's token is not greater. earlier=" + earlier.token() + " later=" + later.token(),
+                    "The later holder's token is not greater than the earlier holder's. earlier=" + earlier.token()
+                            + " later=" + later.token(),
                     Guarantee.TOKENS_INCREASE,
-                    "Follow the steps after a restore on the backend's page.");
+                    "Follow the post-restore steps in the backend's documentation.");
         }
         return isGreater;
     }

@@ -111,7 +111,8 @@ public final class JobHistoryStore {
                 ? new JobHistory(job, List.of())
                 : decode(value)
                         .orElseThrow(() -> new NotPermittedException(
-                                "The lock for the job's history has a value of another kind. lock=" + hold.name(),
+                                "The value attached to the job's history lock is not a job history. lock="
+                                        + hold.name(),
                                 null));
     }
 

@@ -131,7 +131,7 @@ final class ChildSupervisor {
 
     private int inDanger(ChildProcess child) throws InterruptedException {
         Duration left = hold.remaining();
-        Terminal.say("The lease cannot be renewed; stopping the command before it expires. name=" + hold.name()
+        Terminal.say("The lease cannot be renewed; stopping the command before the lease expires. name=" + hold.name()
                 + " token=" + hold.token() + " left=" + Durations.describe(left));
         new ProcessTreeTerminator(child.tree())
                 .end(TerminationSchedule.greatest(

@@ -60,7 +60,7 @@ public final class TopFrame {
         lines.add(view.address() + (view.state() == View.State.STARTING ? "  connecting" : ""));
         view.error().ifPresent(error -> {
             lines.add("UNAVAILABLE: " + error);
-            view.age().ifPresent(age -> lines.add("This is the last known state. age=" + Durations.describe(age)));
+            view.age().ifPresent(age -> lines.add("Showing the last known state. age=" + Durations.describe(age)));
         });
         if (view.age().isEmpty()) {
             return;
@@ -76,10 +76,10 @@ public final class TopFrame {
                 count(all.jobs().size(), "job")));
         Scan scan = all.scan();
         if (!scan.complete() && scan.readUpTo() != null) {
-            lines.add("Later names have not been read yet. read=" + scan.read() + " upTo=" + scan.readUpTo());
+            lines.add("The scan of the locks is not complete yet. read=" + scan.read() + " upTo=" + scan.readUpTo());
         }
         if (scan.omitted() > 0) {
-            lines.add("There are too many locks to keep them all. omitted=" + scan.omitted());
+            lines.add("Some locks are omitted because there are too many. omitted=" + scan.omitted());
         }
     }
 

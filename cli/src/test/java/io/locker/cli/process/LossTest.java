@@ -96,7 +96,8 @@ final class LossTest extends CommandTest {
                 Await.inTime(start, Duration.ofSeconds(12), "from the block to the end of the child");
             }
             assertThat(run.exitCode()).isEqualTo(79);
-            assertThat(run.err()).contains("The lease cannot be renewed; stopping the command before it expires.");
+            assertThat(run.err())
+                .contains("The lease cannot be renewed; stopping the command before the lease expires.");
         }
     }
 

@@ -44,7 +44,7 @@ final class UiDemoTest extends CommandTest {
         TestProcess demo = locker("ui", "--demo", "--at", at());
 
         assertThat(demo.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(demo.err()).contains("leave out --at");
+        assertThat(demo.err()).contains("--demo cannot be combined with --at");
     }
 
     private static String read(URI uri) {

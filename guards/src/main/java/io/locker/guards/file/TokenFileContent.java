@@ -32,7 +32,7 @@ final class TokenFileContent {
         }
         try {
             if (lines.isEmpty() || !lines.get(0).startsWith(MAGIC)) {
-                throw new IOException("The file is not a table of tokens. file=" + file);
+                throw new IOException("The file is not a token table. file=" + file);
             }
             table.floor = Long.parseLong(lines.get(0).substring(MAGIC.length()));
             for (String line : lines.subList(1, lines.size())) {
@@ -41,7 +41,7 @@ final class TokenFileContent {
             }
             return table;
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            throw new IOException("The table of tokens is damaged. file=" + file, e);
+            throw new IOException("The token table is corrupt. file=" + file, e);
         }
     }
 

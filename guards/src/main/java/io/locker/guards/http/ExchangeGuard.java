@@ -42,7 +42,7 @@ public final class ExchangeGuard extends Filter {
 
     @Override
     public String description() {
-        return "Refuses requests under a lock that has passed on.";
+        return "Rejects requests with a stale fencing token.";
     }
 
     @Override

@@ -16,7 +16,8 @@ record Problem(int status, String title, Map<String, String> headers, Map<String
     private static final String RETRY_AFTER = "Retry-After";
 
     static Problem stale(StaleTokenException refused) {
-        Map<String, String> members = members("A later holder of the lock has been here, and nothing was changed.");
+        Map<String, String> members = members(
+                "A later holder of the lock has accessed the resource, and nothing was changed.");
         members.put("resource", refused.resource());
         members.put("offered", refused.offered().toString());
         members.put("seen", refused.seen().toString());
@@ -32,7 +33,7 @@ record Problem(int status, String title, Map<String, String> headers, Map<String
                 428,
                 "Precondition Required",
                 Map.of(),
-                members("A change needs the header " + FencedHttp.HEADER
+                members("The request must include the header " + FencedHttp.HEADER
                         + " with the token of the lock; nothing was changed."));
     }
 
@@ -53,7 +54,7 @@ record Problem(int status, String title, Map<String, String> headers, Map<String
                 503,
                 "Service Unavailable",
                 Map.of(RETRY_AFTER, "1"),
-                of("The guard cannot reach its store of tokens, and nothing was changed.", offer));
+                of("The guard cannot reach its token store, and nothing was changed.", offer));
     }
 
     private static Map<String, String> of(String detail, Offer offer) {

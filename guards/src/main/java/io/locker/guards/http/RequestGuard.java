@@ -45,7 +45,7 @@ final class RequestGuard {
         Offer offer;
         try {
             if (headers.size() > 1) {
-                return refuse(Problem.malformed("There is more than one token."));
+                return refuse(Problem.malformed("The request must not contain more than one token."));
             }
             offer = new Offer(resource.get(), FencingToken.parse(headers.get(0).strip()));
         } catch (IllegalArgumentException e) {

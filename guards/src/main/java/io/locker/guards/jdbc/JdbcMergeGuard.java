@@ -177,7 +177,7 @@ public final class JdbcMergeGuard {
     private static OutcomeUnknownException unknown(MergeBatch<?, ?> batch, Throwable failure, Throwable ofLookUp) {
         String sentence = ofLookUp instanceof SQLException refusal && !SqlErrors.isConnectionFailure(refusal)
                 ? "The guard cannot use its tables. If they are missing, call createTables."
-                : "The batch failed, and the guard cannot tell whether another holder has applied it.";
+                : "The batch failed, and the guard cannot determine whether another holder has applied it.";
         OutcomeUnknownException unknown = new OutcomeUnknownException(
                 sentence + " name=" + batch.hold().name().value() + " why=" + ofLookUp, failure);
         unknown.addSuppressed(ofLookUp);

@@ -94,7 +94,7 @@ public final class PostgresTrigger {
     public static void show(Connection connection, FencingToken token) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException(
-                    "A token must be shown inside a transaction; call setAutoCommit(false) first. token=" + token);
+                    "A token must be presented inside a transaction; call setAutoCommit(false) first. token=" + token);
         }
         try (PreparedStatement statement = connection.prepareStatement("select set_config(?, ?, true)")) {
             statement.setString(1, SETTING);

@@ -63,7 +63,7 @@ public final class RedisCommand {
             return IN_PARTS + "return last";
         }
         throw new IllegalArgumentException(
-                "Lua in Redis cannot pass so many arguments to this command; loop over them in RedisCommand.script."
+                "The command has too many arguments for Lua in Redis; loop over them in RedisCommand.script."
                         + " command=" + name + " arguments=" + arguments.length + " most=" + MOST_ARGUMENTS);
     }
 

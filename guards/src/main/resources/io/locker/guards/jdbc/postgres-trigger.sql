@@ -24,7 +24,7 @@ begin
       end if;
     end if;
     raise exception using errcode = 'LK001',
-      message = 'A later holder of the lock has been here, and nothing was changed. resource=' || wanted
+      message = 'A later holder of the lock has accessed the resource, and nothing was changed. resource=' || wanted
         || ' offered=' || offered || ' seen=' || seen;
   end loop;
 end $body$;
@@ -42,8 +42,8 @@ begin
   end if;
   if offered is null or tg_op = 'TRUNCATE' then
     raise exception using errcode = 'LK002',
-      message = 'This table is changed row by row under a lock, with the token in $setting; nothing was changed. table='
-        || tg_table_name || ' operation=' || tg_op;
+      message = 'This table must be changed row by row under a lock, with the token in $setting; nothing was changed.'
+        || ' table=' || tg_table_name || ' operation=' || tg_op;
   end if;
   if tg_op <> 'INSERT' then
     r := old;

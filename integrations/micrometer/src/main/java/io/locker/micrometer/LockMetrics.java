@@ -59,7 +59,7 @@ public final class LockMetrics implements LockObserver {
             acquired = acquireTimer("acquired");
             released = holdTimer("released");
             handOvers = Counter.builder("locker.handovers")
-                    .description("Grants passed on inside this process")
+                    .description("Hand-overs between threads of this process")
                     .tags(tags)
                     .register(registry);
             for (Loss.Reason reason : Loss.Reason.values()) {
@@ -73,7 +73,7 @@ public final class LockMetrics implements LockObserver {
 
         private Timer acquireTimer(String outcome) {
             return Timer.builder("locker.acquire.duration")
-                    .description("Time from asking for a lock to the outcome")
+                    .description("Time from the request for a lock to its outcome")
                     .tags(tags.and("outcome", outcome))
                     .register(registry);
         }

@@ -29,8 +29,8 @@ public final class CurrentHolds {
         ReentrantHold held = find(LockName.encode(name));
         if (held == null) {
             throw new IllegalStateException(
-                    "The thread is not inside a @Locked method of this name; a call on 'this' takes no lock, nor does"
-                            + " any with locker.enabled=false. name=" + name);
+                    "The thread is not inside a @Locked method for this lock; no lock is acquired for a call on 'this',"
+                            + " or if locker.enabled=false. name=" + name);
         }
         return held.hold();
     }

@@ -55,7 +55,7 @@ record HibernateContext(SessionImplementor session) {
                 || (!changed.isEmpty() && unchanged.stream().anyMatch(LoadedEntity::cascadesRefresh))) {
             if (!session.isTransactionInProgress()
                     || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
-                throw conflict("there is no writing transaction to flush them in", changed.get(0));
+                throw conflict("there is no read-write transaction in which to flush the changes", changed.get(0));
             }
             for (LoadedEntity entity : unchanged) {
                 if (suspects.contains(entity.instance()) && entity.isWrittenByFlush() && entity.isStale()) {

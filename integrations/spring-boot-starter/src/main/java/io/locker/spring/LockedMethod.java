@@ -70,7 +70,8 @@ final class LockedMethod {
 
     static IllegalStateException refusal(Method method, String why, @Nullable Throwable cause) {
         return new IllegalStateException(
-                "@Locked cannot work on this method. method=" + ClassUtils.getQualifiedMethodName(method) + " why="
+                "@Locked cannot be applied to this method. method=" + ClassUtils.getQualifiedMethodName(method)
+                        + " why="
                         + why,
                 cause);
     }
@@ -78,12 +79,13 @@ final class LockedMethod {
     private void checkAttributes() {
         boolean several = locked.all().length > 0;
         boolean reactive = returnKind == ReturnKind.MONO || returnKind == ReturnKind.FLUX;
-        require(!several || locked.value().isEmpty(), "Set either value or all.");
+        require(!several || locked.value().isEmpty(), "The attributes value and all must not both be set.");
         require(
                 !several
                         || Stream.of(method.getParameterTypes())
                                 .noneMatch(type -> type == Hold.class || type == FencingToken.class),
-                "Several locks have no single hold or token; get each from the bean CurrentHolds.");
+                "A method with several locks must not have a Hold or FencingToken parameter; use the CurrentHolds"
+                        + " bean.");
         require(
                 locked.limit() >= 0 && locked.permits() >= 1 && locked.permits() <= Math.max(1, locked.limit()),
                 "permits must be between 1 and limit. permits=" + locked.permits() + " limit=" + locked.limit());
@@ -94,7 +96,8 @@ final class LockedMethod {
         require(
                 !locked.guard() || (!reactive && TransactionGuard.AVAILABLE),
                 "A guard needs a JPA or JDBC transaction on the calling thread.");
-        require(!locked.interruptOnLoss() || !reactive, "A loss cancels a Mono or Flux; remove interruptOnLoss.");
+        require(!locked.interruptOnLoss() || !reactive,
+                "interruptOnLoss must not be set for a Mono or Flux, which is cancelled when the lock is lost.");
     }
 
     private static AcquireOptions readTimes(Locked locked, Environment environment) {
@@ -122,7 +125,7 @@ final class LockedMethod {
     private static @Nullable Method findFallback(Method method, Class<?> beanClass, Locked locked) {
         require(
                 (locked.onBusy() == OnBusy.FALLBACK) != locked.fallback().isEmpty(),
-                "Set onBusy = FALLBACK and fallback together.");
+                "onBusy = FALLBACK and fallback must be set together.");
         if (locked.fallback().isEmpty()) {
             return null;
         }
@@ -131,7 +134,7 @@ final class LockedMethod {
                 found != null
                         && method.getReturnType().isAssignableFrom(found.getReturnType())
                         && !AnnotatedElementUtils.hasAnnotation(found, Locked.class),
-                "The fallback needs the same parameters and return type, and no @Locked. fallback="
+                "The fallback must have the same parameters and return type, and must not be @Locked. fallback="
                         + locked.fallback());
         return found;
     }

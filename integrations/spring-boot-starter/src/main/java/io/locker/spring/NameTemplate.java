@@ -42,7 +42,7 @@ final class NameTemplate {
     NameTemplate(String text, Method method, BeanFactory beans) {
         this.beans = beans;
         if (text.isBlank()) {
-            throw new IllegalArgumentException("The lock needs a name.");
+            throw new IllegalArgumentException("The lock name must not be blank.");
         }
         String[] names = new DefaultParameterNameDiscoverer().getParameterNames(method);
         for (int at = 0; at < method.getParameterCount(); at++) {
@@ -69,7 +69,7 @@ final class NameTemplate {
                     .matcher(literal)
                     .find()) {
                 throw new IllegalArgumentException(
-                        "The name has an argument outside of an expression. write=#{#" + name + "}");
+                        "An argument in the lock name must be inside an expression. write=#{#" + name + "}");
             }
         }
         Matcher variable = LIKE_A_VARIABLE.matcher(literal);
@@ -92,7 +92,8 @@ final class NameTemplate {
                 node instanceof VariableReference && !text.equals("#this") && !positions.containsKey(text.substring(1));
         if (unknownVariable || (leftmost && node instanceof PropertyOrFieldReference)) {
             throw new IllegalArgumentException(
-                    "The name refers to no argument; write #{#argument}, and compile with -parameters. found=" + text
+                    "The lock name refers to an unknown argument; write #{#argument}, and compile with -parameters."
+                            + " found=" + text
                             + " arguments=" + positions.keySet());
         }
         for (int at = 0; at < node.getChildCount(); at++) {

@@ -50,8 +50,8 @@ final class PersistenceContexts {
                 } else if (!WARNED.getAndSet(true)) {
                     LOG.log(
                             Level.WARNING,
-                            "@Locked can reload entities only with Hibernate. Refresh those that were loaded before"
-                                    + " the lock yourself, and set refresh = false.");
+                            "@Locked can reload entities only with Hibernate. Manually refresh entities that were"
+                                    + " loaded before the lock was acquired, and set refresh = false.");
                 }
             }
         }

@@ -44,13 +44,14 @@ final class ReentrantHold {
                             + hold.name() + " held=" + permits + " wanted=" + wantedPermits);
         }
         if (!isSemaphore() && hold.mode() != mode && hold.mode() != LockMode.EXCLUSIVE && mode != LockMode.SHARED) {
-            throw new IllegalStateException("The thread has the lock in a weaker mode, and would wait for itself. name="
+            throw new IllegalStateException(
+                    "The thread already holds the lock in a weaker mode, so waiting would deadlock. name="
                     + hold.name() + " held=" + hold.mode() + " wanted=" + mode);
         }
         if ((isSemaphore() || hold.mode() != LockMode.SHARED)
                 && !futures.stream().allMatch(Future::isDone)) {
             throw new IllegalStateException(
-                    "The future of an earlier call still works under this thread's hold; wait for it. name="
+                    "The future of an earlier call is still using this thread's hold; wait for it to complete. name="
                             + hold.name());
         }
         hold.check();

@@ -46,7 +46,8 @@ final class TransactionGuard {
             } catch (SQLException | IllegalStateException e) {
                 LOG.log(
                         Level.INFO,
-                        "Locker did not create the guard's table, and assumes that a migration has. script=\"" + script
+                        "Locker did not create the guard's table, and assumes that a migration creates it. script=\""
+                                + script
                                 + "\" why=" + e);
             }
         });
@@ -74,7 +75,7 @@ final class TransactionGuard {
                 }
             } catch (SQLException e) {
                 String task = "@Locked(guard = true) cannot check the token; if the guard's table is missing, create it"
-                        + " in a migration with the script that Locker logged at the start. why=" + e.getMessage();
+                        + " in a migration with the script that Locker logged at startup. why=" + e.getMessage();
                 DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, e);
                 throw translated == null ? new UncategorizedSQLException(task, null, e) : translated;
             }

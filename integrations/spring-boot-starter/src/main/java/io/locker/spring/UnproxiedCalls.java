@@ -25,7 +25,8 @@ final class UnproxiedCalls {
     static void refuseAnnotatedClass(Class<?> beanClass) {
         if (AnnotatedElementUtils.hasAnnotation(beanClass, Locked.class)) {
             throw new IllegalStateException(
-                    "@Locked cannot work on a class; put the annotation on each method. class=" + beanClass.getName());
+                    "@Locked cannot be applied to a class; put the annotation on each method. class="
+                            + beanClass.getName());
         }
     }
 

@@ -123,7 +123,7 @@ class LockedFutureAndPublisherTest {
     @Test
     void twoFuturesNeverShareOneHold() {
         assertThatThrownBy(() -> later.future(() -> start("future").thenCombine(start("future"), String::concat)))
-                .hasMessageContaining("still works");
+                .hasMessageContaining("is still using");
     }
 
     @Test

@@ -109,7 +109,7 @@ class LockedMisuseTest {
 
     @ParameterizedTest
     @CsvSource({
-        "blank, needs a name",
+        "blank, must not be blank",
         "typo, found=#idd",
         "noHash, found=id",
         "noBraces, write=#{#id}",
@@ -124,7 +124,7 @@ class LockedMisuseTest {
         "streamEntity, outlast",
         "nestedEntity, outlast",
         "unknownBean, found=@tenants",
-        "valueAndAll, either",
+        "valueAndAll, must not both be set",
         "oneHoldOfTwo, CurrentHolds",
         "permits, limit=0",
         "guardedPermits, cannot check",

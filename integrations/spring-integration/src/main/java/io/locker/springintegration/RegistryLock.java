@@ -60,6 +60,6 @@ class RegistryLock implements Lock {
 
     @Override
     public Condition newCondition() {
-        throw new UnsupportedOperationException("A distributed lock has no conditions. name=" + name);
+        throw new UnsupportedOperationException("A distributed lock does not support conditions. name=" + name);
     }
 }

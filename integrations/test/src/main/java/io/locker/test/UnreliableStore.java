@@ -45,7 +45,7 @@ final class UnreliableStore implements StoreBackend {
         Delay present = Objects.requireNonNull(delay.get());
         boolean unused = clock.await(clock.nanos() + present.nanos(), present.lifted());
         if (refusing) {
-            throw new BackendUnavailableException("The test refuses all requests.", null);
+            throw new BackendUnavailableException("The request failed because the test called refuseRequests().", null);
         }
         return store;
     }

@@ -38,7 +38,7 @@ final class ApplicationRedis {
                 throw new BackendUnavailableException(withPropertyNames(e), e);
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(
-                        "Correct locker.options or locker.namespace. why=" + e.getMessage(), e);
+                        "The value of locker.options or locker.namespace is invalid. why=" + e.getMessage(), e);
             }
         };
     }

@@ -56,7 +56,8 @@ final class LazyStore {
             }
             LOG.log(
                     Level.WARNING,
-                    "Locker starts without its backend; locks fail until it is reachable. why=" + e.getMessage());
+                    "Locker is starting without its backend; lock requests fail until the backend is reachable. why="
+                            + e.getMessage());
             return proxy(StoreBackend.class, new LazyStore(opener, options, e)::invoke);
         }
     }

@@ -30,7 +30,8 @@ record LockerFactory(LockerProperties properties, LockerOptions options, Configu
         LockerProperties.Connection use = properties.use();
         if (at.startsWith("memory:")) {
             if (use != null) {
-                LOG.log(Level.WARNING, "locker.at=memory: overrides locker.use; the locks exclude no other process.");
+                LOG.log(Level.WARNING,
+                        "locker.at=memory: overrides locker.use; the locks apply only within this process.");
             }
             return Locker.open(at, options);
         }
@@ -93,7 +94,8 @@ record LockerFactory(LockerProperties properties, LockerOptions options, Configu
                 .filter(each -> each.schemes().contains(uri.scheme()))
                 .findAny()
                 .orElseThrow(() -> new IllegalStateException(
-                        "locker.fail-fast=false needs PostgreSQL, MySQL or Redis; raise locker.startup-timeout. scheme="
+                        "locker.fail-fast=false requires PostgreSQL, MySQL or Redis; increase locker.startup-timeout"
+                                + " instead. scheme="
                                 + uri.scheme()));
         return () -> (StoreBackend)
                 provider.open(new BackendProvider.OpenRequest(uri, options.requestTimeout(), options.time()));

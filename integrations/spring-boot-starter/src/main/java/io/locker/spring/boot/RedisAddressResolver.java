@@ -51,7 +51,8 @@ final class RedisAddressResolver {
                     + parameter("sentinelPassword", text(sentinels.getSentinelPassword()));
         }
         throw new IllegalStateException(
-                "locker.use=redis supports a single server, Sentinel and a cluster; set locker.at instead. found="
+                "locker.use=redis supports only standalone, Sentinel and cluster configurations; set locker.at instead."
+                        + " found="
                         + servers.getClass().getSimpleName());
     }
 
