@@ -61,7 +61,7 @@ public final class Await {
         while (!condition.getAsBoolean()) {
             if (left(begin, atMost) < 0) {
                 throw new OutOfTime(
-                        "What was awaited did not happen in time. awaited=" + what + " atMost=" + atMost, null);
+                        "Timed out waiting for a condition. awaited=" + what + " atMost=" + atMost, null);
             }
             LockSupport.parkNanos(pause);
             pause = Math.min(SELDOM_NANOS, pause + pause / 4);
@@ -98,7 +98,7 @@ public final class Await {
         long begin = clock.nanos();
         do {
             if (!condition.getAsBoolean()) {
-                throw new AssertionError("What must hold all the time did not. what=" + what + " after="
+                throw new AssertionError("A condition that must stay true became false. what=" + what + " after="
                         + Duration.ofNanos(clock.nanos() - begin).toMillis() + "ms");
             }
             LockSupport.parkNanos(WATCH_NANOS);
@@ -134,10 +134,10 @@ public final class Await {
      * @throws OutOfTime it was not, or because this process stood still
      */
     public static Loss loss(Hold hold) {
-        until("the loss is told", hold.lost()::isDone);
+        until("the loss is reported", hold.lost()::isDone);
         Loss loss = hold.lost().join();
         if (loss.reason() == Loss.Reason.PAUSED) {
-            throw new OutOfTime("This process stood still. loss=" + loss, null);
+            throw new OutOfTime("The test process was paused. loss=" + loss, null);
         }
         return loss;
     }
@@ -171,7 +171,8 @@ public final class Await {
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         if (left(begin, atMost) < 0) {
             throw new OutOfTime(
-                    "It took too long. what=" + what + " took=" + took.toMillis() + "ms atMost=" + atMost, null);
+                    "The operation took too long. what=" + what + " took=" + took.toMillis() + "ms atMost="
+                            + atMost, null);
         }
         return took;
     }
@@ -202,7 +203,7 @@ public final class Await {
         Duration took = Duration.ofNanos(clock.nanos() - begin);
         if (took.compareTo(lease) >= 0) {
             throw new OutOfTime(
-                    "The lease may have run out. what=" + what + " took=" + took.toMillis() + "ms lease=" + lease,
+                    "The lease may have expired. what=" + what + " took=" + took.toMillis() + "ms lease=" + lease,
                     null);
         }
     }
@@ -237,11 +238,11 @@ public final class Await {
                 return future.get(Math.max(0, left(begin, atMost)), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 if (left(begin, atMost) <= 0) {
-                    throw new OutOfTime("What runs elsewhere did not end in time. atMost=" + atMost, e);
+                    throw new OutOfTime("Timed out waiting for a future. atMost=" + atMost, e);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new AssertionError("The test was interrupted while it waited.", e);
+                throw new AssertionError("The test was interrupted while waiting.", e);
             }
         }
     }

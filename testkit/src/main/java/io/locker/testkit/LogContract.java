@@ -281,7 +281,7 @@ public abstract class LogContract {
         Subscription subscription = other.follow(1, recorder);
         assertThat(subscription).isNotNull();
         other.close();
-        Await.until("the follower is told", () -> recorder.ends().size() == 1);
+        Await.until("the follower is notified", () -> recorder.ends().size() == 1);
         assertThatThrownBy(() -> other.append("a")).isInstanceOf(BackendUnavailableException.class);
     }
 }

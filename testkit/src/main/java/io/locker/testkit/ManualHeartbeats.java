@@ -47,7 +47,7 @@ public final class ManualHeartbeats {
             note();
             if (longestSilence.compareTo(timeToLive) >= 0) {
                 throw new Await.OutOfTime(
-                        "The session gave no sign of life for its whole time. silent=" + longestSilence.toMillis()
+                        "The session sent no heartbeat for its entire time to live. silent=" + longestSilence.toMillis()
                                 + "ms timeToLive=" + timeToLive,
                         failed);
             }

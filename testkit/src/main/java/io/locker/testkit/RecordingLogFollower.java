@@ -78,7 +78,7 @@ public final class RecordingLogFollower implements Follower, AutoCloseable {
 
     /** Waits until the delivery has ended. */
     public void awaitEnd() {
-        Await.until("the follower is told", () -> !ends.isEmpty());
+        Await.until("the follower is notified", () -> !ends.isEmpty());
     }
 
     /** Stops following the log. */

@@ -160,7 +160,7 @@ public abstract class ServiceContract {
             String session = a.open(LEASE);
             a.carry(ManualServiceClient.acquire(session, 1, name));
 
-            Await.always(A_WHILE, "nothing more is told", () -> !isGranted(a, session));
+            Await.always(A_WHILE, "no further grant is reported", () -> !isGranted(a, session));
         }
 
         @Test
@@ -235,7 +235,7 @@ public abstract class ServiceContract {
             assertThat(b.carry(new Command.BreakHolds(name, "ann", "stuck", token)))
                     .isEqualTo(Reply.DONE);
 
-            Await.until("the holder is told", () -> a.events().stream().anyMatch(Event.Broken.class::isInstance));
+            Await.until("the holder is notified", () -> a.events().stream().anyMatch(Event.Broken.class::isInstance));
             assertThat(b.carry(new Command.BreakHolds(name, "ann", "stuck", token)))
                     .isEqualTo(Reply.UNKNOWN);
         }

@@ -81,7 +81,7 @@ public abstract class StoreConnectionContract {
 
     private FaultProxy proxy() {
         URI server = URI.create(address());
-        assumeTrue("127.0.0.1".equals(server.getHost()), "The proxy leads to one server on this machine only.");
+        assumeTrue("127.0.0.1".equals(server.getHost()), "The proxy supports only a single server on this machine.");
         return closedLater(new FaultProxy(server.getPort()));
     }
 

@@ -199,7 +199,7 @@ abstract class StoreDocumentTests extends StoreContractPart {
 
     @Test
     void theStoresTimeIsThatOfTheWrite() {
-        Assumptions.assumeTrue(store().capabilities().has(Capability.STORE_TIME), "This store has no time of its own.");
+        Assumptions.assumeTrue(store().capabilities().has(Capability.STORE_TIME), "The store has no clock of its own.");
         LockRecord before = store().read(NAME);
         LockRecord written = write(store(), NAME, "held");
         LockRecord after = store().read(NAME);

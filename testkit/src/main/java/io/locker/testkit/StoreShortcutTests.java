@@ -52,7 +52,7 @@ abstract class StoreShortcutTests extends StoreContractPart {
     /** Each client knows an older queue than the store has, and may exchange only the difference. */
     @Test
     void aQueueArrivesUnchangedWhoeverHasJoinedOrLeftIt() {
-        assumeTrue(store().capabilities().maxDocument() > 10_000, "The store keeps no long queue.");
+        assumeTrue(store().capabilities().maxDocument() > 10_000, "The store does not support long queues.");
         List<StoreBackend> clients = List.of(store(), anotherClient());
         List<Integer> queue = new ArrayList<>(IntStream.range(100, 130).boxed().toList());
         long revision = 0;

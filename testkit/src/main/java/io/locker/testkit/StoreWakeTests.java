@@ -29,7 +29,7 @@ abstract class StoreWakeTests extends StoreContractPart {
     void deliversWakeUps() {
         Assumptions.assumeTrue(
                 store().capabilities().has(Capability.PUSH),
-                "This store delivers no wake-ups; its clients look again.");
+                "This store delivers no wake-ups; its clients poll.");
     }
 
     @Test
@@ -178,7 +178,7 @@ abstract class StoreWakeTests extends StoreContractPart {
                 .record();
 
         assertThat(written.document()).isEqualTo("free");
-        Await.until("the wake-up of the living", () -> alive.heard(NAME));
+        Await.until("the wake-up of the live session", () -> alive.heard(NAME));
     }
 
     @Test

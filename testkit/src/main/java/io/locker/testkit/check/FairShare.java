@@ -26,7 +26,9 @@ public final class FairShare {
         List<String> violations = new ArrayList<>();
         counts.forEach((name, count) -> {
             if (count < even * leastPart) {
-                violations.add("Somebody had too small a share. who=" + name + " holds=" + count + " even=" + even
+                violations.add(
+                        "A caller received too small a share of the holds. who=" + name + " holds=" + count + " even="
+                                + even
                         + " leastPart=" + leastPart);
             }
         });

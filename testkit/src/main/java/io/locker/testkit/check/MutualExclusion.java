@@ -27,11 +27,11 @@ public final class MutualExclusion {
                 continue;
             }
             if (newest != null && access.token() < newest.token()) {
-                violations.add("An older token was let in after a newer one. " + both(newest, access));
+                violations.add("An older token was accepted after a newer one. " + both(newest, access));
             } else if (newest != null
                     && access.token() == newest.token()
                     && !access.who().equals(newest.who())) {
-                violations.add("Two holders came with one token. " + both(newest, access));
+                violations.add("Two holders presented the same token. " + both(newest, access));
             } else {
                 newest = access;
             }
@@ -53,9 +53,10 @@ public final class MutualExclusion {
         ResourceAccess inside = null;
         for (ResourceAccess access : inOrder) {
             if (!access.accepted()) {
-                violations.add("Somebody came with an older token. access=" + access.encode());
+                violations.add("A holder presented a stale token. access=" + access.encode());
             } else if (inside != null && access.token() != inside.token()) {
-                violations.add("Somebody came while another was inside. " + both(inside, access));
+                violations.add(
+                        "A holder accessed the resource while another holder was using it. " + both(inside, access));
             }
             inside = access.kind() == ResourceAccess.Kind.LEAVE ? null : access;
         }

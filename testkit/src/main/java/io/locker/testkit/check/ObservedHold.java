@@ -33,7 +33,8 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
          */
         public Times {
             if (asked > queued || queued > granted || granted > released) {
-                throw new IllegalArgumentException("The moments of a hold are in order. asked=" + asked + " queued="
+                throw new IllegalArgumentException(
+                        "The timestamps of a hold must be in order. asked=" + asked + " queued="
                         + queued + " granted=" + granted + " released=" + released);
             }
         }
@@ -69,7 +70,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     public static ObservedHold decode(String line) {
         String[] fields = line.split(" ", -1);
         if (fields.length != 8) {
-            throw new IllegalArgumentException("A line of holds has eight fields. line=" + line);
+            throw new IllegalArgumentException("An encoded hold must have eight fields. line=" + line);
         }
         Times times = new Times(
                 Long.parseLong(fields[4]),

@@ -40,7 +40,7 @@ public record ResourceAccess(long sequence, long token, String who, Kind kind, b
     public static ResourceAccess decode(String line) {
         String[] fields = line.split(" ", -1);
         if (fields.length != 5) {
-            throw new IllegalArgumentException("A line of accesses has five fields. line=" + line);
+            throw new IllegalArgumentException("An encoded access must have five fields. line=" + line);
         }
         return new ResourceAccess(
                 Long.parseLong(fields[0]),

@@ -86,7 +86,8 @@ public final class TokenOrder {
     }
 
     private static String violation(ObservedHold earlier, ObservedHold later) {
-        return "A later grant has no greater token. earlier=[" + earlier.encode() + "] later=[" + later.encode() + "]";
+        return "A grant's token is not greater than that of an earlier grant. earlier=[" + earlier.encode()
+                + "] later=[" + later.encode() + "]";
     }
 
     /**
@@ -99,7 +100,9 @@ public final class TokenOrder {
         List<String> violations = new ArrayList<>();
         for (int i = 1; i < tokens.size(); i++) {
             if (tokens.get(i) <= tokens.get(i - 1)) {
-                violations.add("A later grant has no greater token. place=" + i + " earlier=" + tokens.get(i - 1)
+                violations.add(
+                        "A grant's token is not greater than that of an earlier grant. place=" + i + " earlier="
+                                + tokens.get(i - 1)
                         + " later=" + tokens.get(i));
             }
         }

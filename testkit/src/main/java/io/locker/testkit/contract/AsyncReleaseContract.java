@@ -94,7 +94,7 @@ abstract class AsyncReleaseContract extends ContractPart {
         CompletableFuture<Release> released = hold.releaseAsync();
 
         boolean doneAtOnce = released.isDone();
-        Await.withinLease(fixture().clock(), begin, TIMEOUT, "the look at the future");
+        Await.withinLease(fixture().clock(), begin, TIMEOUT, "checking the future");
         assertThat(doneAtOnce).isFalse();
         assertThatThrownBy(() -> released.get(Await.SOON.toMillis(), TimeUnit.MILLISECONDS))
                 .isInstanceOf(ExecutionException.class)
@@ -195,6 +195,6 @@ abstract class AsyncReleaseContract extends ContractPart {
 
         client.locker().close();
 
-        Await.until("each has an answer", () -> releases.stream().allMatch(CompletableFuture::isDone));
+        Await.until("all releases have completed", () -> releases.stream().allMatch(CompletableFuture::isDone));
     }
 }

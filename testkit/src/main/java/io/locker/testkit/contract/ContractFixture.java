@@ -89,7 +89,7 @@ final class ContractFixture {
         for (Capability capability : needed) {
             assumeTrue(
                     client.locker().capabilities().has(capability),
-                    "The backend does not promise this. capability=" + capability);
+                    "The test requires a capability that the backend lacks. capability=" + capability);
         }
     }
 
@@ -97,13 +97,14 @@ final class ContractFixture {
     void requiresAbsenceOf(Capability capability) {
         Client client = clients.isEmpty() ? client("asks") : clients.get(0);
         assumeTrue(
-                !client.locker().capabilities().has(capability), "The backend promises this. capability=" + capability);
+                !client.locker().capabilities().has(capability),
+                        "The test applies only to backends without this capability. capability=" + capability);
     }
 
     /** Skips the test unless the subject can do all of this harm. */
     void requires(Fault... needed) {
         for (Fault fault : needed) {
-            assumeTrue(subject.faults().contains(fault), "The subject cannot do this harm. fault=" + fault);
+            assumeTrue(subject.faults().contains(fault), "The subject cannot inject this fault. fault=" + fault);
         }
         leavesSomethingToClear();
     }
@@ -151,7 +152,7 @@ final class ContractFixture {
 
     /** Reports what the backend still keeps. */
     List<String> leftovers() {
-        assumeTrue(subject.leftovers().isPresent(), "This subject is not able to look for leftovers.");
+        assumeTrue(subject.leftovers().isPresent(), "The subject cannot list leftover state.");
         return subject.leftovers().orElseThrow();
     }
 
@@ -174,7 +175,7 @@ final class ContractFixture {
             thread.interrupt();
             thread.join(Await.SOON.toMillis());
             if (thread.isAlive()) {
-                deaths.add(new AssertionError("A thread of the test does not end. thread=" + thread.getName()));
+                deaths.add(new AssertionError("A test thread did not terminate. thread=" + thread.getName()));
             }
         }
         if (subject.leftovers().isPresent()) {
@@ -185,7 +186,7 @@ final class ContractFixture {
         }
         deaths.addAll(testThreads.deaths());
         if (!deaths.isEmpty()) {
-            throw new AssertionError("Threads did not end as they should. count=" + deaths.size(), deaths.get(0));
+            throw new AssertionError("Test threads failed or did not terminate. count=" + deaths.size(), deaths.get(0));
         }
     }
 
@@ -209,7 +210,7 @@ final class ContractFixture {
         try {
             Await.until("nothing left behind", () -> leftovers().isEmpty());
         } catch (AssertionError late) {
-            throw new AssertionError("Something was left behind. left=" + leftovers(), late);
+            throw new AssertionError("The backend has leftover state. left=" + leftovers(), late);
         }
     }
 

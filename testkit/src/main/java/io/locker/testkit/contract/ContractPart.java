@@ -32,7 +32,7 @@ abstract class ContractPart {
         try {
             return lock.acquire(within(Await.SOON));
         } catch (LockTimeoutException late) {
-            throw new Await.OutOfTime("The lock was not to be had in time. " + late.getMessage(), late);
+            throw new Await.OutOfTime("Timed out acquiring the lock. " + late.getMessage(), late);
         }
     }
 
@@ -43,14 +43,14 @@ abstract class ContractPart {
     /** Returns holders that a client has asked a service for. It shows none if the answer took more than a second. */
     static List<LockInfo.Holder> answered(List<LockInfo.Holder> holders) {
         if (holders.isEmpty()) {
-            throw new Await.OutOfTime("The client gave up on its question who holds the lock.", null);
+            throw new Await.OutOfTime("The client timed out querying the holders of the lock.", null);
         }
         return holders;
     }
 
     /** Virtual threads by reflection, because the code is for Java 17. */
     static ThreadFactory virtualThreads() throws ReflectiveOperationException {
-        assumeTrue(Runtime.version().feature() >= 21, "This Java has no virtual threads.");
+        assumeTrue(Runtime.version().feature() >= 21, "This Java runtime does not support virtual threads.");
         Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
         Class<?> type = Class.forName("java.lang.Thread$Builder");
         return (ThreadFactory) type.getMethod("factory").invoke(builder);

@@ -49,7 +49,7 @@ abstract class CrashContract extends ContractPart {
         Client dead = fixture().client("dead", SHORT_LEASE);
         Hold hold = take(dead);
         dead.faults().cutOff();
-        Await.until("the lease is over", () -> !hold.isValid());
+        Await.until("the lease has expired", () -> !hold.isValid());
 
         CompletableFuture<Hold> late = takeLater(fixture().client("b"));
 
@@ -150,7 +150,7 @@ abstract class CrashContract extends ContractPart {
         assertThat(hold.isValid()).isFalse();
         Client looks = fixture().client("looks");
         Await.until(
-                "nothing of the lock is left",
+                "no state of the lock remains",
                 () -> looks.locker().names(fixture().name(), "", 1).isEmpty());
     }
 
@@ -193,7 +193,7 @@ abstract class CrashContract extends ContractPart {
         assertThat(MutualExclusion.inTime(holds)).isEmpty();
         assertThat(TokenOrder.check(holds)).isEmpty();
         if (holds.isEmpty() || register.accesses().stream().noneMatch(access -> access.kind() == Kind.WRITE)) {
-            throw new Await.OutOfTime("Nobody got to write under the lock. length=" + length, null);
+            throw new Await.OutOfTime("No client wrote under the lock in time. length=" + length, null);
         }
     }
 }

@@ -75,7 +75,7 @@ abstract class ElectionContract extends ContractPart {
             }));
         }
 
-        Await.until("each has led several times", () -> turns.getCount() == 0);
+        Await.until("each candidate has led several times", () -> turns.getCount() == 0);
         candidates.forEach(Candidate::close);
 
         assertThat(MutualExclusion.withoutOverlap(register.accesses())).isEmpty();
@@ -133,7 +133,7 @@ abstract class ElectionContract extends ContractPart {
         assertThat(end.loss()).get().extracting(Loss::token).isEqualTo(lost.token());
         assertThat(now.token()).isGreaterThan(lost.token());
         assertThatThrownBy(() -> lost.publish("still here")).isInstanceOf(RuntimeException.class);
-        Await.until("who lost the lead stands again", () -> election.waiting().contains("frozen"));
+        Await.until("the former leader is a candidate again", () -> election.waiting().contains("frozen"));
         now.resign();
         assertThat(lead(frozen).token()).isGreaterThan(now.token());
         next.close();
@@ -214,10 +214,10 @@ abstract class ElectionContract extends ContractPart {
         for (int i = 1; i <= 5; i++) {
             lead(candidate).publish("value " + i);
         }
-        Await.until("the last value is told", () -> last(told).equals("value 5"));
-        Await.until("a listener that has failed is told again", () -> failures.get() >= 2);
+        Await.until("the last value is reported", () -> last(told).equals("value 5"));
+        Await.until("a failed listener is notified again", () -> failures.get() >= 2);
         candidate.close();
-        Await.until("the end is told", () -> told.get(told.size() - 1).isEmpty());
+        Await.until("the end of the leadership is reported", () -> told.get(told.size() - 1).isEmpty());
 
         assertThat(told).first().isEqualTo(Optional.empty());
         assertThat(told.stream().flatMap(Optional::stream).map(Leader::value).filter(value -> !value.isEmpty()))
@@ -243,11 +243,11 @@ abstract class ElectionContract extends ContractPart {
             }
             new CountDownLatch(1).await();
         });
-        Await.until("it leads after the failure", () -> led.size() == 2);
+        Await.until("the candidate leads after the failure", () -> led.size() == 2);
 
         led.get(1).resign();
 
-        Await.until("it leads after the interrupt", () -> led.size() == 3);
+        Await.until("the candidate leads after the interrupt", () -> led.size() == 3);
         assertThat(led.get(2).token()).isGreaterThan(led.get(1).token());
         candidate.close();
         assertThat(led.get(2).end()).get().extracting(LeadershipEnd::reason).isEqualTo(Reason.LEFT);
@@ -268,7 +268,7 @@ abstract class ElectionContract extends ContractPart {
 
         waits.close();
         waits.close();
-        Await.until("its claim is withdrawn", () -> election.waiting().isEmpty());
+        Await.until("the candidate's claim is withdrawn", () -> election.waiting().isEmpty());
         leads.close();
 
         assertThat(election.leader()).isEmpty();

@@ -133,7 +133,7 @@ abstract class HammerContract extends ContractPart {
         List<String> starved = FairShare.check(holds, who, 0.1);
         if (!starved.isEmpty()) {
             // A thread that gets no processor has too small a share too.
-            throw new Await.OutOfTime("Somebody had too few turns. starved=" + starved, null);
+            throw new Await.OutOfTime("A caller acquired the lock too rarely. starved=" + starved, null);
         }
         if (!byTicket && FifoOrder.worst(holds) > MOST_OVERTAKINGS) {
             // Without a ticket, a wait counts from the call, also if the thread then gets no processor to send its

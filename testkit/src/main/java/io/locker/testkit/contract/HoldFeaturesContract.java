@@ -38,7 +38,7 @@ abstract class HoldFeaturesContract extends ContractPart {
         CompletableFuture<Hold> first = queueUp(fixture().client("b"), 0);
         CompletableFuture<Hold> second = queueUp(fixture().client("c"), 1);
 
-        Await.until("the holder is told", () -> told.get() > 0);
+        Await.until("the holder is notified", () -> told.get() > 0);
         hold.release();
         Await.get(first).release();
         Await.get(second).release();
@@ -87,7 +87,8 @@ abstract class HoldFeaturesContract extends ContractPart {
         Hold second = take(next);
 
         LockInfo seen = lockOf(next).inspect();
-        Await.withinLease(fixture().clock(), begin, KEPT.multipliedBy(4), "a change of holders and a look at the lock");
+        Await.withinLease(fixture().clock(), begin, KEPT.multipliedBy(4),
+                "a change of holders and an inspection of the lock");
         assertThat(second.attached())
                 .get()
                 .extracting(LockInfo.AttachedValue::text)
@@ -154,7 +155,8 @@ abstract class HoldFeaturesContract extends ContractPart {
 
         LockInfo seen = lockOf(other).inspect();
         Optional<Hold> early = lockOf(other).tryAcquire();
-        Await.withinLease(fixture().clock(), begin, KEPT.minusMillis(50), "a look at the lock and an attempt");
+        Await.withinLease(fixture().clock(), begin, KEPT.minusMillis(50),
+                "an inspection of the lock and an attempt to acquire it");
         assertThat(early).isEmpty();
         assertThat(seen.holders())
                 .singleElement()

@@ -117,14 +117,14 @@ abstract class InspectionContract extends ContractPart {
         Hold hold = take(holder);
         Client admin = fixture().client("admin");
 
-        LockInfo before = lockOf(admin).breakHolds("it hangs since noon");
+        LockInfo before = lockOf(admin).breakHolds("stuck since noon");
 
         assertThat(before.holders())
                 .singleElement()
                 .satisfies(one -> assertThat(one.holder()).isEqualTo("stuck"));
         Loss loss = Await.get(hold.lost());
         assertThat(loss.reason()).isEqualTo(Loss.Reason.BROKEN);
-        assertThat(loss.detail()).contains("it hangs since noon");
+        assertThat(loss.detail()).contains("stuck since noon");
         assertThat(hold.isValid()).isFalse();
         Hold next = take(admin);
         assertThat(next.token()).isGreaterThan(hold.token());

@@ -126,7 +126,7 @@ abstract class JucLockContract extends ContractPart {
         Client client = fixture().client("a");
         Lock lock = lockOf(client).asJucLock();
         lock.lock();
-        lockOf(fixture().client("admin")).breakHolds("it hangs since noon");
+        lockOf(fixture().client("admin")).breakHolds("stuck since noon");
         Await.until("the loss has arrived", () -> lockOf(client).inspect().isFree());
 
         assertThatThrownBy(lock::unlock)
@@ -180,7 +180,7 @@ abstract class JucLockContract extends ContractPart {
         Lock lock = view("a");
         Client next = fixture().client("b");
         lock.lock();
-        lockOf(next).breakHolds("it hangs since noon");
+        lockOf(next).breakHolds("stuck since noon");
         Hold taken = take(next);
 
         Await.until("the loss has arrived", () -> isToldOfTheLoss(lock));

@@ -34,7 +34,9 @@ abstract class KeptLockProcessContract extends ContractPart {
     @Test
     @Tag("slow")
     void aKeeperThatWasFrozenHasNoValidHoldBesideItsSuccessor() throws Exception {
-        assumeFalse(fixture().address().startsWith("file:"), "Frozen in a write, it would block the whole database.");
+        assumeFalse(
+                fixture().address().startsWith("file:"),
+                "A process that is frozen during a write would block the whole database.");
         interruptOften(5, LockTakerProcess::freeze, LockTakerProcess::thaw);
     }
 
@@ -82,10 +84,10 @@ abstract class KeptLockProcessContract extends ContractPart {
                         .as("the token is the greatest")
                         .isTrue();
                 whileHeld.accept(keeper);
-                Await.always(WATCHED, "the keeper stays out", () -> shared.greatest() == token);
+                Await.always(WATCHED, "the keeper does not use the lock", () -> shared.greatest() == token);
                 next.close();
 
-                Await.until("the keeper goes on", () -> shared.greatest() > token);
+                Await.until("the keeper resumes", () -> shared.greatest() > token);
                 assertThat(keeper.ask("stop " + lock.name().value(), "stopped").text())
                         .endsWith(" clean");
             }

@@ -96,7 +96,7 @@ abstract class LeaseContract extends ContractPart {
 
         Await.always(
                 lease,
-                "the time on the way is not counted",
+                "the time in transit does not extend the lease",
                 () -> hold.remaining().compareTo(lease.minus(delay)) <= 0);
 
         Await.staysValid(Duration.ZERO, hold);

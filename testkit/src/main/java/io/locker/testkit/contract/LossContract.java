@@ -175,7 +175,7 @@ abstract class LossContract extends ContractPart {
         Client victim = victim();
         Hold old = take(victim);
         victim.faults().pause();
-        Await.until("the lease is over", () -> !old.isValid());
+        Await.until("the lease has expired", () -> !old.isValid());
         victim.faults().resume();
         Await.get(old.lost());
 

@@ -122,7 +122,7 @@ abstract class MultiLockContract extends ContractPart {
         Client other = fixture().client("y");
         CompletableFuture<MultiHold> waiting = fixture().start(() -> take(both(other)));
         Await.until(
-                "it waits for b", () -> !client.lock(b()).inspect().waiters().isEmpty());
+                "the claim waits for b", () -> !client.lock(b()).inspect().waiters().isEmpty());
 
         assertThat(client.lock(a()).inspect().isFree()).isTrue();
 
@@ -141,7 +141,7 @@ abstract class MultiLockContract extends ContractPart {
         Hold left = one.lock(a()).acquire(first);
         Hold right = other.lock(b()).acquire(second);
         CompletableFuture<Hold> waiting = fixture().start(() -> other.lock(a()).acquire(second));
-        Await.until("it waits for a", () -> !one.lock(a()).inspect().waiters().isEmpty());
+        Await.until("the claim waits for a", () -> !one.lock(a()).inspect().waiters().isEmpty());
 
         assertThatThrownBy(() -> one.lock(b()).acquire(first))
                 .isInstanceOfSatisfying(
@@ -184,7 +184,7 @@ abstract class MultiLockContract extends ContractPart {
 
         Await.until("a is free", () -> isFree(client, a()));
         Await.until(
-                "nobody waits for b", () -> client.lock(b()).inspect().waiters().isEmpty());
+                "no claim waits for b", () -> client.lock(b()).inspect().waiters().isEmpty());
         taken.release();
     }
 
@@ -196,7 +196,7 @@ abstract class MultiLockContract extends ContractPart {
         Client other = fixture().client("y");
         CompletableFuture<MultiHold> waiting = fixture().start(() -> both(other).acquire());
         Await.until(
-                "it waits for b", () -> !client.lock(b()).inspect().waiters().isEmpty());
+                "the claim waits for b", () -> !client.lock(b()).inspect().waiters().isEmpty());
 
         fixture().interruptLast();
 

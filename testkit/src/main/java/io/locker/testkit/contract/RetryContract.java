@@ -47,13 +47,13 @@ abstract class RetryContract extends ContractPart {
 
     private void awaitLateWrites(Client client, Duration delay) {
         fixture().letPass(delay);
-        Await.until("the late writes are carried out", () -> !client.faults().hasLateWrites());
+        Await.until("the delayed writes are applied", () -> !client.faults().hasLateWrites());
     }
 
     private void assertFreeForGood(Client observer) throws InterruptedException {
         Hold probe = take(observer);
         probe.release();
-        Await.until("nobody holds or waits", () -> isFree(lockOf(observer).inspect()));
+        Await.until("the lock has no holders or waiters", () -> isFree(lockOf(observer).inspect()));
         long end = System.nanoTime() + LATE.multipliedBy(2).toNanos();
         while (System.nanoTime() - end < 0) {
             LockInfo seen = lockOf(observer).inspect();
@@ -264,7 +264,7 @@ abstract class RetryContract extends ContractPart {
         CompletableFuture<Hold> turn = lockOf(waiter).acquireAsync(within(Await.SOON));
         fixture().awaitWaiters(waiter, 1);
         waiter.faults().cutOff();
-        Await.always(LATE.multipliedBy(6), "it waits for longer than its lease", () -> !turn.isDone());
+        Await.always(LATE.multipliedBy(6), "the client waits for longer than its lease", () -> !turn.isDone());
 
         waiter.faults().reconnect();
         hold.release();

@@ -43,8 +43,9 @@ public @interface RunsReducedContract {
                     || (context.getTags().contains(PROCESSES) && runsProcesses(context))
                     || Boolean.getBoolean("test.full");
             return runs
-                    ? ConditionEvaluationResult.enabled("It is about the backend.")
-                    : ConditionEvaluationResult.disabled("Another backend of this kind passes it; here with -Pfull.");
+                    ? ConditionEvaluationResult.enabled("The test is enabled for this backend.")
+                    : ConditionEvaluationResult.disabled(
+                            "Another backend of this kind runs the test; use -Pfull to run it here.");
         }
 
         private static boolean runsProcesses(ExtensionContext context) {

@@ -118,7 +118,7 @@ abstract class ScaleContract extends ContractPart {
         assertThat(Thread.activeCount()).isLessThan(threadsBefore + 20);
         hold.release();
 
-        Await.until(LONG, "all had their turn", () -> granted.get() == waiters);
+        Await.until(LONG, "all waiters were granted the lock", () -> granted.get() == waiters);
         assertThat(turns).allMatch(turn -> turn.isDone() && !turn.isCompletedExceptionally());
     }
 
@@ -231,7 +231,7 @@ abstract class ScaleContract extends ContractPart {
 
         Set<Thread> after = new HashSet<>();
         try {
-            Await.until("their threads have ended", () -> {
+            Await.until("the clients' threads have ended", () -> {
                 after.clear();
                 after.addAll(threads());
                 return after.size() <= before.size() + MOST_OF_ONE_CLIENT;

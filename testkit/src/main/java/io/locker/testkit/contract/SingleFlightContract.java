@@ -70,7 +70,7 @@ abstract class SingleFlightContract extends ContractPart {
         mayEnd.complete(true);
 
         for (CompletableFuture<String> one : all) {
-            Await.until("the caller is told", one::isDone);
+            Await.until("the caller is notified", one::isDone);
             assertThatThrownBy(one::join)
                     .cause()
                     .isInstanceOf(OperationFailedException.class)

@@ -35,12 +35,13 @@ final class TestThreadGroup extends ThreadGroup {
                 return threads;
             }
         }
-        throw new IllegalStateException("This thread belongs to no test of the contract.");
+        throw new IllegalStateException("The current thread does not belong to a contract test.");
     }
 
     @Override
     public void uncaughtException(Thread thread, Throwable death) {
-        AssertionError told = new AssertionError("A thread died of an exception. thread=" + thread.getName(), death);
+        AssertionError told = new AssertionError(
+                "A thread terminated with an uncaught exception. thread=" + thread.getName(), death);
         (over ? LATE_DEATHS : deaths).add(told);
     }
 

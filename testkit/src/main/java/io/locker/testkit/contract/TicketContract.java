@@ -161,7 +161,7 @@ abstract class TicketContract extends ContractPart {
     void aTicketThatNobodyCameForIsGivenBack() throws Exception {
         Client client = fixture().client("a");
         Ticket ticket = draw(client);
-        Await.until("the turn has come", () -> !lockOf(client).inspect().isFree());
+        Await.until("the ticket is granted", () -> !lockOf(client).inspect().isFree());
 
         ticket.cancel();
 
@@ -172,7 +172,7 @@ abstract class TicketContract extends ContractPart {
     void aTurnThatWasGivenBackCannotBeTaken() throws Exception {
         Client client = fixture().client("a");
         Ticket ticket = draw(client);
-        Await.until("the turn has come", () -> !lockOf(client).inspect().isFree());
+        Await.until("the ticket is granted", () -> !lockOf(client).inspect().isFree());
 
         ticket.close();
 
@@ -234,7 +234,7 @@ abstract class TicketContract extends ContractPart {
         try {
             ticket = lockOf(waits).takeTicket(within(Duration.ofSeconds(2)));
         } catch (LockTimeoutException late) {
-            throw new Await.OutOfTime("The time was over before the ticket had a number.", late);
+            throw new Await.OutOfTime("Timed out before the ticket received a number.", late);
         }
 
         assertThatThrownBy(() -> Await.get(ticket.onTurn())).hasCauseInstanceOf(LockTimeoutException.class);

@@ -258,7 +258,7 @@ abstract class WaitingContract extends ContractPart {
         holder.faults().pause(); // nor the holder, once it has released
 
         Await.until(
-                "the next one holds the lock",
+                "the next waiter holds the lock",
                 () -> lockOf(observer).inspect().holders().stream()
                         .anyMatch(seen -> seen.holder().equals("c")));
         holder.faults().resume();
@@ -301,7 +301,7 @@ abstract class WaitingContract extends ContractPart {
 
         for (int round = 0; round < 10; round++) {
             CompletableFuture<Hold> turn = lockOf(other).acquireAsync();
-            Await.until("it waits or holds", () -> isKnown(other));
+            Await.until("the other client is a waiter or holder", () -> isKnown(other));
             int before = turns.get();
             Hold hold = Await.get(turn);
             assertThat(turns.get() - before)
@@ -406,7 +406,7 @@ abstract class WaitingContract extends ContractPart {
                         .acquire(within(Await.SOON).waiting(Waiting.poll(Duration.ofMillis(5)))));
         Await.always(
                 Duration.ofMillis(200),
-                "no trace of who looks",
+                "the polling client is not in the queue",
                 () -> lockOf(holder).inspect().waiters().isEmpty());
         CompletableFuture<Hold> stands = queueUp(fixture().client("stands"), 0);
 

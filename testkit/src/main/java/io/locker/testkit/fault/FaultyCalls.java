@@ -52,7 +52,7 @@ final class FaultyCalls implements ClientFaultInjector {
         enter(kind);
         if (kind == CallType.WRITE && takesLate()) {
             later(call);
-            throw new OutcomeUnknownException("The write was made late by the test. delay=" + writeDelay, null);
+            throw new OutcomeUnknownException("The test delayed the write. delay=" + writeDelay, null);
         }
         long begun = PauseFreeTime.INSTANCE.nanos();
         T reply = call.get();
@@ -73,7 +73,7 @@ final class FaultyCalls implements ClientFaultInjector {
                 beatsToFail--;
             }
             if (cut || failed) {
-                throw new BackendUnavailableException("The test has cut the client off. call=" + kind, null);
+                throw new BackendUnavailableException("The test disconnected the client. call=" + kind, null);
             }
         } finally {
             lock.unlock();
@@ -137,10 +137,10 @@ final class FaultyCalls implements ClientFaultInjector {
             }
             boolean lost = losesReply(kind);
             if (cut && kind != CallType.WRITE) {
-                throw new BackendUnavailableException("The test has cut the client off. call=" + kind, null);
+                throw new BackendUnavailableException("The test disconnected the client. call=" + kind, null);
             }
             if (lost || cut) {
-                throw new OutcomeUnknownException("The test has lost the reply. call=" + kind, null);
+                throw new OutcomeUnknownException("The test dropped the response. call=" + kind, null);
             }
         } finally {
             lock.unlock();

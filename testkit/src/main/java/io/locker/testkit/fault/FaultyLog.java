@@ -151,7 +151,7 @@ public final class FaultyLog implements LogBackend {
         }
 
         void cut() {
-            ended(new BackendUnavailableException("The test has cut the client off.", null));
+            ended(new BackendUnavailableException("The test disconnected the client.", null));
         }
     }
 }

@@ -27,7 +27,7 @@ public final class FaultyService implements ServiceConnector {
     public FaultyService(ServiceConnector inner, PausableTime time) {
         this.inner = inner;
         gate = new FaultyCalls(time);
-        gate.onCut(() -> connections.forEach(connection -> connection.end("The test has cut the client off.")));
+        gate.onCut(() -> connections.forEach(connection -> connection.end("The test disconnected the client.")));
     }
 
     /**
@@ -128,12 +128,12 @@ public final class FaultyService implements ServiceConnector {
                         open.send(late);
                         return true;
                     });
-                    over("The calls are made late by the test.");
+                    over("The test delayed the calls.");
                     return false;
                 }
                 open.send(List.of(calls.get(0)));
                 if (gate.losesReply(kind)) {
-                    over("The test has lost the reply.");
+                    over("The test dropped the response.");
                     return false;
                 }
                 return true;

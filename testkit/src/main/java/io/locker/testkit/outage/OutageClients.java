@@ -164,7 +164,7 @@ final class OutageClients implements AutoCloseable {
     /** Waits until the first client reaches the backend, and finds its grants there. */
     void awaitGrantsOnBackend() {
         for (Hold hold : holds()) {
-            awaitState(hold, "the backend knows the grant", lock -> {
+            awaitState(hold, "the backend has recorded the grant", lock -> {
                 assertValid(hold);
                 return lock.holders().stream().anyMatch(holder -> holder.token().equals(hold.token()));
             });

@@ -33,7 +33,8 @@ final class AcquireLoop {
                 boolean alone = shared.raiseTo(token) && shared.greatest() == token;
                 // Validity comes last: a hold that is valid now was valid when it met the other token.
                 if (!alone && hold.isValid()) {
-                    throw new IllegalStateException("A valid hold met a later one. hold=" + hold);
+                    throw new IllegalStateException(
+                            "A hold was still valid after a later token was issued. hold=" + hold);
                 }
             } catch (LockLostException | BackendUnavailableException | OutcomeUnknownException expected) {
                 // Tests freeze this process past its lease, also in the middle of a request.

@@ -69,7 +69,7 @@ final class Hammer {
         Files.write(records, holds.stream().map(ObservedHold::encode).toList());
         Exception failed = failure.get();
         if (failed != null) {
-            throw new IllegalStateException("A thread of the hammer failed.", failed);
+            throw new IllegalStateException("A stress-test thread failed.", failed);
         }
         return holds.size();
     }

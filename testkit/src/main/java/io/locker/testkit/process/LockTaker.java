@@ -102,7 +102,7 @@ public final class LockTaker implements AutoCloseable {
                 case "stop" ->
                     say("stopped " + name + " "
                             + Objects.requireNonNull(loops.remove(name)).stop());
-                default -> say("failed " + name + " The command is not known. command=" + command[0]);
+                default -> say("failed " + name + " The command is unknown. command=" + command[0]);
             }
         } catch (LockException e) {
             say("failed " + name + " " + e.getMessage());
@@ -133,7 +133,7 @@ public final class LockTaker implements AutoCloseable {
     private Hold hold(String name) {
         Hold hold = holds.get(name);
         if (hold == null) {
-            throw new IllegalArgumentException("There is no hold of this name. name=" + name);
+            throw new IllegalArgumentException("The process does not hold this lock. name=" + name);
         }
         return hold;
     }

@@ -95,10 +95,10 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
         }
         Throwable why = failure.why();
         if (!timeRanOut(why)) {
-            throw new AssertionError("A test that failed by more than time does not run again.", why);
+            throw new AssertionError("The test is not rerun, because its failure was not a timeout.", why);
         }
         if (!failure.stoodStill() && ALLOWED.incrementAndGet() > AT_MOST) {
-            throw new AssertionError("Time ran out in too many tests of this process. atMost=" + AT_MOST, why);
+            throw new AssertionError("Too many tests in this process timed out. atMost=" + AT_MOST, why);
         }
     }
 

@@ -56,7 +56,7 @@ public final class FencedFile implements FencedResource, AutoCloseable {
         lock.lock();
         try (FileLock held = channel.lock()) {
             if (!held.isValid()) {
-                throw new IOException("The lock on the file is gone. path=" + path);
+                throw new IOException("The file lock is no longer valid. path=" + path);
             }
             return work.run();
         } catch (IOException e) {
@@ -84,7 +84,7 @@ public final class FencedFile implements FencedResource, AutoCloseable {
         ByteBuffer into = ByteBuffer.allocate(Math.toIntExact(bytes));
         while (into.hasRemaining()) {
             if (channel.read(into, into.position()) < 0) {
-                throw new IOException("The file is cut short. path=" + path);
+                throw new IOException("The file is truncated. path=" + path);
             }
         }
         return StandardCharsets.UTF_8.decode(into.flip()).toString();

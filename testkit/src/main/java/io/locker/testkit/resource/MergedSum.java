@@ -38,7 +38,7 @@ public final class MergedSum implements MergePoint.Worker<Integer, Integer> {
     @Override
     public synchronized void apply(MergeBatch<Integer, Integer> batch) {
         if (batch.hold().token().compareTo(last) < 0) {
-            throw new IllegalStateException("A later holder has been here.");
+            throw new IllegalStateException("A later holder has accessed the resource.");
         }
         if (batch.operations().stream().anyMatch(one -> one.value() == UNLUCKY)) {
             throw new IllegalArgumentException("An unlucky number.");

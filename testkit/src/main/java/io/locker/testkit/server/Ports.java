@@ -42,7 +42,7 @@ final class Ports {
             }
         }
         throw new IllegalStateException(
-                "Each block of ports for tests has an owner. first=" + FIRST + " blocks=" + BLOCKS);
+                "All blocks of test ports are in use. first=" + FIRST + " blocks=" + BLOCKS);
     }
 
     /** A port of this process at which nobody listens, and which was not given away for as long as can be. */
@@ -58,7 +58,7 @@ final class Ports {
                 return port;
             }
         }
-        throw new IllegalStateException("All ports of this process are taken. first=" + owned.getLocalPort());
+        throw new IllegalStateException("All test ports of this process are in use. first=" + owned.getLocalPort());
     }
 
     private static Optional<ServerSocket> listen(int port) {

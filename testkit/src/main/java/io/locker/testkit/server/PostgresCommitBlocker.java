@@ -50,7 +50,7 @@ public final class PostgresCommitBlocker implements AutoCloseable {
             row.next();
             return row.getInt(1);
         } catch (SQLException e) {
-            throw new AssertionError("The test cannot see who waits.", e);
+            throw new AssertionError("Failed to count the waiting transactions.", e);
         }
     }
 

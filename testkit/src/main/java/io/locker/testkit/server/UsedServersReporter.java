@@ -29,7 +29,7 @@ public final class UsedServersReporter implements TestExecutionListener {
         if (table.equals(PRINTED.getAndSet(table))) {
             return;
         }
-        System.out.println("Servers that the tests worked with:");
+        System.out.println("Servers used by the tests:");
         table.forEach(line -> System.out.println("  " + line));
         Path target = Path.of("target");
         if (Files.isDirectory(target)) {

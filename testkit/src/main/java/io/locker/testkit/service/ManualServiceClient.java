@@ -141,7 +141,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
      */
     public Response ask(LongFunction<ServiceCall> call) {
         long id = say(call);
-        Await.until("an answer to call " + id, () -> answer(id).isPresent());
+        Await.until("a response to call " + id, () -> answer(id).isPresent());
         return answer(id).orElseThrow();
     }
 
@@ -171,7 +171,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
         if (answer instanceof CommandExecuted replied) {
             return replied.reply();
         }
-        throw new AssertionError("The command was not carried out. command=" + command + " answer=" + answer);
+        throw new AssertionError("The command was not executed. command=" + command + " answer=" + answer);
     }
 
     /**

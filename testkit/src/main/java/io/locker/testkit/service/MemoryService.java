@@ -129,7 +129,7 @@ public final class MemoryService implements AutoCloseable {
 
     /** Closes all connections; clients may reconnect immediately. */
     public void endConnections() {
-        change(() -> table.endConnections("The test has ended all connections."));
+        change(() -> table.endConnections("The test closed all connections."));
     }
 
     /**

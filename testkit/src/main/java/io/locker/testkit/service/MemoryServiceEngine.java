@@ -145,7 +145,7 @@ final class MemoryServiceEngine {
         Command command = carry.command();
         if (!ServiceMessageTranslator.isOfClients(command)) {
             NotPermittedException why =
-                    new NotPermittedException("This command is no business of a client's. command=" + command, null);
+                    new NotPermittedException("A client must not send this command. command=" + command, null);
             say(connection, new Failed(carry.id(), why));
             return;
         }
@@ -207,7 +207,7 @@ final class MemoryServiceEngine {
         now.forEach((connection, said) -> {
             if (dropping) {
                 dropping = false;
-                connection.end("The test has lost what was said.");
+                connection.end("The test dropped the response.");
                 ends(connection);
             } else {
                 connection.say(said);

@@ -62,7 +62,7 @@ public record PlantedBugSearch(PlantedBug bug, SimulatedBackendKind world, Set<C
                 return;
             }
         }
-        assertThat(this).as("No seed below " + MOST_SEEDS + " finds it.").isNull();
+        assertThat(this).as("No seed below " + MOST_SEEDS + " finds the bug.").isNull();
     }
 
     @Override

@@ -53,7 +53,7 @@ final class MutualExclusionTest {
             assertThat(MutualExclusion.atResource(log))
                     .singleElement()
                     .asString()
-                    .contains("one token");
+                    .contains("the same token");
         }
 
         @Test
@@ -67,7 +67,7 @@ final class MutualExclusionTest {
             assertThat(MutualExclusion.withoutOverlap(log))
                     .singleElement()
                     .asString()
-                    .contains("with an older token");
+                    .contains("a stale token");
         }
 
         @Test

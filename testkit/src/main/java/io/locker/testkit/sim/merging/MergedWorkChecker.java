@@ -27,7 +27,7 @@ final class MergedWorkChecker {
     /** A caller has got a result. */
     void toldResult(String operation, String result) {
         require(applied.contains(operation), "An operation was lost.", operation);
-        require(result.equals(resultOf(operation)), "A caller got the result of another.", operation);
+        require(result.equals(resultOf(operation)), "A caller received the result of another operation.", operation);
     }
 
     /** A caller has got a failure that allows it to submit the operation again. */

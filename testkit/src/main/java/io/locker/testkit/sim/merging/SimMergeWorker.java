@@ -33,8 +33,8 @@ final class SimMergeWorker implements MergePoint.Worker<String, String> {
         CompletableFuture<List<String>> answer = send(batch.hold().token().value(), Operation.allOf(batch));
         if (!client.time().await(client.time().nanos() + client.requestTimeout(), answer)) {
             throw world.has(PlantedBug.UNKNOWN_WORK_CALLED_FAILED)
-                    ? new IllegalStateException("The resource did not answer.")
-                    : new OutcomeUnknownException("The resource did not answer, or the token is stale.", null);
+                    ? new IllegalStateException("The resource did not respond.")
+                    : new OutcomeUnknownException("The resource did not respond, or the token is stale.", null);
         }
         List<String> outcomes = answer.join();
         if (outcomes.isEmpty()) {

@@ -95,7 +95,7 @@ final class SimMergingClient {
                 || failure instanceof LockTimeoutException) {
             all.checker().toldNotApplied(operation);
         } else if (!(failure instanceof OutcomeUnknownException || failure instanceof CancellationException)) {
-            throw new IllegalStateException("A caller got a failure that it must not. why=" + failure, failure);
+            throw new IllegalStateException("A caller received an unexpected failure. why=" + failure, failure);
         }
     }
 
@@ -113,11 +113,13 @@ final class SimMergingClient {
         onThread(call, () -> flight.get(computation, timeout), (result, failure) -> {
             askingForComputation--;
             if (result == null && !(failure instanceof LockException || failure instanceof OperationFailedException)) {
-                throw new IllegalStateException("A caller got a failure that it must not. why=" + failure, failure);
+                throw new IllegalStateException("A caller received an unexpected failure. why=" + failure, failure);
             }
             if (result != null && known.contains(result)) {
                 throw new Violation(
-                        CheckedProperty.MERGED, "A caller got a result that others had before it asked. call=" + call);
+                        CheckedProperty.MERGED,
+                                "A caller received a result that other callers had received before the call. call="
+                                        + call);
             }
             if (result != null) {
                 computedResults.add(result);

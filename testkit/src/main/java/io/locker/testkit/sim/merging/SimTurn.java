@@ -89,7 +89,7 @@ final class SimTurn implements Turn {
         CompletableFuture<List<Claim>> read = new CompletableFuture<>();
         threads.soon(() -> client.process().readWaitingWork(name, read::complete));
         if (!threads.await(threads.nanos() + client.requestTimeout(), read)) {
-            throw new BackendUnavailableException("The backend did not answer.", null);
+            throw new BackendUnavailableException("The backend did not respond.", null);
         }
         Map<String, String> waiting = new LinkedHashMap<>();
         read.join().forEach(claim -> waiting.put(claim.id().toString(), claim.payload()));
@@ -122,7 +122,7 @@ final class SimTurn implements Turn {
             }
         });
         if (!threads.await(threads.nanos() + client.requestTimeout(), answer)) {
-            throw new OutcomeUnknownException("The backend did not answer in time.", null);
+            throw new OutcomeUnknownException("The backend did not respond in time.", null);
         }
         if (answer.join() instanceof ClaimUpdate.Failed failed) {
             throw failed.why();

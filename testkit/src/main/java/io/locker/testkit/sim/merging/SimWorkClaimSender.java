@@ -143,7 +143,7 @@ final class SimWorkClaimSender implements WorkClaimSender, ClaimListener {
 
     @Override
     public LockInfo inspect(LockName name) {
-        throw new UnsupportedOperationException("No worker waits for another name here.");
+        throw new UnsupportedOperationException("Simulated workers do not support inspecting a lock.");
     }
 
     @Override

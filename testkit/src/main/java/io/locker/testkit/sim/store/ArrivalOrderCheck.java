@@ -70,7 +70,7 @@ final class ArrivalOrderCheck {
             }
             int place = placeOf(claim.id());
             if (place < last) {
-                throw fifo("A claim was put in front of another.", claim.id(), present);
+                throw fifo("A claim was queued ahead of an earlier claim.", claim.id(), present);
             }
             last = place;
             first = Math.min(first, place);
@@ -78,7 +78,7 @@ final class ArrivalOrderCheck {
         for (Grant grant : present.grants()) {
             ClaimId id = grant.claim().id();
             if (old.grant(id).isEmpty() && !uncertain.contains(id) && placeOf(id) > first) {
-                throw fifo("A claim was granted before another that came earlier.", id, present);
+                throw fifo("A claim was granted before an earlier claim.", id, present);
             }
         }
     }
@@ -109,10 +109,11 @@ final class ArrivalOrderCheck {
             if (SessionIdFormat.processOf(id.session()) != process) {
                 throw new Violation(
                         CheckedProperty.NOTHING_APPEARS,
-                        "A claim came from nowhere. name=" + present.name() + " claim=" + id + " writer=" + process);
+                        "A claim appeared that was neither posted nor written by its own process. name="
+                                + present.name() + " claim=" + id + " writer=" + process);
             }
             if (!lying.isEmpty()) {
-                throw fifo("A newcomer overtook a claim that lies in the inbox.", id, present);
+                throw fifo("A new claim overtook a claim in the inbox.", id, present);
             }
         }
     }
@@ -134,7 +135,7 @@ final class ArrivalOrderCheck {
             if (!own && !there.contains(id) && around.isAlive(id.session())) {
                 throw new Violation(
                         CheckedProperty.NOTHING_VANISHES,
-                        "A claim vanished although its session lives and nobody ended it. name=" + present.name()
+                        "A claim vanished without being ended, although its session is alive. name=" + present.name()
                                 + " claim=" + id + " writer=" + process);
             }
         }

@@ -24,12 +24,13 @@ final class CarriedRecordCheck {
         if (!before.containsAll(after) && !store.hasWritten(revision)) {
             throw new Violation(
                     CheckedProperty.NOTHING_APPEARS,
-                    "A client took a grant that the store never wrote. held=" + after + " revision=" + revision);
+                    "A client accepted a grant that the store never wrote. held=" + after + " revision=" + revision);
         }
         for (ClaimId id : before) {
             if (!after.contains(id) && isGrantedSince(lastSeen, id, client, store)) {
                 throw new Violation(
-                        CheckedProperty.NOTHING_VANISHES, "A wake-up ended a hold that the store has. claim=" + id);
+                        CheckedProperty.NOTHING_VANISHES,
+                                "A wake-up ended a hold that still exists in the store. claim=" + id);
             }
         }
     }

@@ -77,7 +77,7 @@ final class DocumentDeltaChecker {
         if (!Objects.equals(sent, received)) {
             throw new Violation(
                     CheckedProperty.NOTHING_APPEARS,
-                    "A document changed on its way. sent=" + sent + " received=" + received);
+                    "A document changed in transit. sent=" + sent + " received=" + received);
         }
     }
 }

@@ -45,7 +45,8 @@ final class GrantDelayCheck {
             if (timeline.now() - since > bound) {
                 throw new Violation(
                         CheckedProperty.PROMPTNESS,
-                        "Somebody could be let in and nobody does it. name=" + name + " since=" + since);
+                        "A waiting claim could be granted, but no client has granted it. name=" + name + " since="
+                                + since);
             }
         });
     }
@@ -54,7 +55,8 @@ final class GrantDelayCheck {
         if (grantedAt >= from && timeline.now() - grantedAt > bound) {
             throw new Violation(
                     CheckedProperty.PROMPTNESS,
-                    "A grant was told late although all is well. name=" + name + " claim=" + claim + " granted="
+                    "A grant was reported late, although no fault is active. name=" + name + " claim=" + claim
+                            + " granted="
                             + grantedAt);
         }
     }

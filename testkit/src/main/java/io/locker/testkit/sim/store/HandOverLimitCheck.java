@@ -48,7 +48,8 @@ final class HandOverLimitCheck {
         if (next.handOvers > bounds.most() || next.later > bounds.queued()) {
             throw new Violation(
                     CheckedProperty.FAIRNESS,
-                    "A process hands the lock on although others wait. name=" + name + " token=" + token + " handOvers="
+                    "A process exceeded the hand-over limit while other processes were waiting. name=" + name
+                            + " token=" + token + " handOvers="
                             + next.handOvers + " later=" + next.later);
         }
         runs.put(name, next);

@@ -130,7 +130,7 @@ final class SimStore {
             sessions.close(close.session());
             return new BackendResponse.Alive(false);
         }
-        throw new IllegalArgumentException("The store knows no such request. ask=" + ask);
+        throw new IllegalArgumentException("The store does not support this request. ask=" + ask);
     }
 
     /**

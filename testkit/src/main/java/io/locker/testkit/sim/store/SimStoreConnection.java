@@ -47,9 +47,10 @@ final class SimStoreConnection {
     }
 
     private static final BackendResponse UNAVAILABLE =
-            new BackendResponse.Failed(new BackendUnavailableException("The simulated store refused.", null));
+            new BackendResponse.Failed(new BackendUnavailableException(
+                    "The simulated store refused the request.", null));
     private static final BackendResponse UNKNOWN =
-            new BackendResponse.Failed(new OutcomeUnknownException("The simulated store did not answer.", null));
+            new BackendResponse.Failed(new OutcomeUnknownException("The simulated store did not respond.", null));
 
     /** An answer that is awaited; the first thing that is said counts. */
     private static final class Awaited<T> {

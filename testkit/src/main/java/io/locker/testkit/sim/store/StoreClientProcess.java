@@ -328,7 +328,7 @@ final class StoreClientProcess implements CallerProcess {
             if (time - now <= 0) {
                 throw new Violation(
                         CheckedProperty.MACHINE,
-                        "A lock client has something to do and does not say what. name=" + lockClient.name()
+                        "A lock client is due, but has produced no request. name=" + lockClient.name()
                                 + " process=" + number);
             }
             due = Math.min(due, time);

@@ -215,14 +215,16 @@ public final class StoreWorld implements SimulatedWorld {
         while (!store.records().isEmpty()) {
             if (!timeline.step(end)) {
                 throw new Violation(
-                        CheckedProperty.NOTHING_LEFT, "The store keeps something. records=" + store.records());
+                        CheckedProperty.NOTHING_LEFT,
+                                "The store still has records at the end of the run. records=" + store.records());
             }
         }
         processes.forEach(StoreClientProcess::close);
         while (!processes.stream().allMatch(StoreClientProcess::isEmpty)) {
             if (!timeline.step(end)) {
                 throw new Violation(
-                        CheckedProperty.NOTHING_LEFT, "A process does not become empty. processes=" + processes);
+                        CheckedProperty.NOTHING_LEFT,
+                                "A process still has state at the end of the run. processes=" + processes);
             }
         }
     }
@@ -274,7 +276,7 @@ public final class StoreWorld implements SimulatedWorld {
     public void busy(LockName name, ClaimId claim, long askedAt) {
         if (ledger.book(name).idleSince() <= askedAt) {
             throw new Violation(
-                    CheckedProperty.HONESTY, "A lock that nobody holds or awaits was said to be busy. claim=" + claim);
+                    CheckedProperty.HONESTY, "A lock with no holders or waiters was reported as busy. claim=" + claim);
         }
     }
 

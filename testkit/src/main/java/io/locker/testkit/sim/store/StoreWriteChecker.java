@@ -92,7 +92,8 @@ final class StoreWriteChecker {
         if (!after.inbox().equals(book.inbox)) {
             throw new Violation(
                     CheckedProperty.NOTHING_VANISHES,
-                    "The inbox is not what was posted and not taken. name=" + book.name + " is=" + after.inbox()
+                    "The inbox does not match the posted requests that are still pending. name=" + book.name + " is="
+                            + after.inbox()
                             + " expected=" + book.inbox);
         }
         LockState old = book.state;
@@ -113,7 +114,7 @@ final class StoreWriteChecker {
             Invariants.check(present);
             return present;
         } catch (IllegalStateException | IllegalArgumentException e) {
-            throw new Violation(CheckedProperty.MACHINE, "A lock contradicts itself. why=" + e.getMessage());
+            throw new Violation(CheckedProperty.MACHINE, "The state of a lock is inconsistent. why=" + e.getMessage());
         }
     }
 

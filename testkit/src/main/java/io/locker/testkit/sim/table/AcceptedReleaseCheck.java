@@ -67,7 +67,7 @@ final class AcceptedReleaseCheck {
                 && !(answer.reply() instanceof Reply.Released)) {
             throw new Violation(
                     CheckedProperty.LOSS_IS_TOLD,
-                    "A release was accepted although its hold was over. claim=" + releases.get(answer.id()) + " reply="
+                    "A release was accepted although its hold had ended. claim=" + releases.get(answer.id()) + " reply="
                             + answer.reply());
         }
     }

@@ -59,7 +59,7 @@ public final class LogEntryChecker {
         try {
             Invariants.check(table);
         } catch (IllegalStateException e) {
-            throw new Violation(CheckedProperty.MACHINE, "A table contradicts itself. why=" + e.getMessage());
+            throw new Violation(CheckedProperty.MACHINE, "The lock table is inconsistent. why=" + e.getMessage());
         }
         if (command instanceof Command.Acquire acquire && !(step.reply() instanceof Reply.Busy)) {
             arrived(acquire);
@@ -101,7 +101,7 @@ public final class LogEntryChecker {
         if (place > 0 && lock != null && lock.grant(id).isPresent()) {
             throw new Violation(
                     CheckedProperty.FIFO,
-                    "A claim was granted before another that came earlier. name=" + granted.lock() + " claim=" + id
+                    "A claim was granted before an earlier claim. name=" + granted.lock() + " claim=" + id
                             + " earlier=" + book.arrivals.get(0));
         }
         book.arrivals.remove(id);
@@ -114,7 +114,7 @@ public final class LogEntryChecker {
             if (held != holds(table, other, id)) {
                 throw new Violation(
                         CheckedProperty.ALL_OR_NOTHING,
-                        "A claim over several locks has only some of them. claim=" + id + " lock=" + other);
+                        "A claim on several locks was granted only some of them. claim=" + id + " lock=" + other);
             }
         }
     }

@@ -357,7 +357,7 @@ public final class Caller {
         if (state != State.WAITING) {
             throw new Violation(
                     CheckedProperty.GRANTED_ONCE,
-                    "A caller is granted what it does not wait for. claim=" + claim + " state=" + state);
+                    "A caller received a grant that it was not waiting for. claim=" + claim + " state=" + state);
         }
         if (!lease().isValid()) {
             over();
@@ -444,7 +444,7 @@ public final class Caller {
         boolean stale = state == State.HOLDING && lease != null && !lease.isValid();
         if (stale && !client.host().isFrozen()) {
             throw new Violation(
-                    CheckedProperty.LOSS_IS_TOLD, "A hold is over and its holder was not told. claim=" + claim);
+                    CheckedProperty.LOSS_IS_TOLD, "A hold ended, but its holder was not notified. claim=" + claim);
         }
     }
 
@@ -457,7 +457,8 @@ public final class Caller {
     public void checkProgress(long bound, long from) {
         boolean waits = state == State.WAITING || state == State.LEAVING;
         if (waits && world.timeline().now() > bound + Math.max(from, since)) {
-            throw new Violation(CheckedProperty.LIVENESS, "Nobody answers although all is well. " + this);
+            throw new Violation(CheckedProperty.LIVENESS,
+                    "A caller received no response, although no fault is active. " + this);
         }
     }
 

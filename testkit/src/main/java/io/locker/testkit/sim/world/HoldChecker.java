@@ -115,7 +115,7 @@ public final class HoldChecker {
         if (same != null && !same.claim.equals(holding.claim) && conflict(same.demand, holding.demand)) {
             throw new Violation(
                     CheckedProperty.TOKEN_ORDER,
-                    "Two grants that exclude each other have one token. one=" + same.claim + " other=" + holding.claim
+                    "Two conflicting grants have the same token. one=" + same.claim + " other=" + holding.claim
                             + " token=" + holding.token);
         }
     }
@@ -130,7 +130,7 @@ public final class HoldChecker {
             if (conflict(other.demand, holding.demand)) {
                 throw new Violation(
                         CheckedProperty.EXCLUSION,
-                        "Two holds that exclude each other are valid at one time. name=" + holding.name + " one="
+                        "Two conflicting holds are valid at the same time. name=" + holding.name + " one="
                                 + other.claim + " token=" + other.token + " other=" + holding.claim + " token="
                                 + holding.token);
             }
@@ -138,7 +138,8 @@ public final class HoldChecker {
         if (permits > holding.demand.limit()) {
             throw new Violation(
                     CheckedProperty.EXCLUSION,
-                    "More permits are held than there are. name=" + holding.name + " permits=" + permits + " limit="
+                    "The number of permits held exceeds the limit. name=" + holding.name + " permits=" + permits
+                            + " limit="
                             + holding.demand.limit());
         }
     }
@@ -150,7 +151,8 @@ public final class HoldChecker {
         if (holding.token < greatest || (holding.token == greatest && !kept)) {
             throw new Violation(
                     CheckedProperty.TOKEN_ORDER,
-                    "A later grant has no greater token. name=" + holding.name + " claim=" + holding.claim + " token="
+                    "A grant's token is not greater than that of an earlier grant. name=" + holding.name + " claim="
+                            + holding.claim + " token="
                             + holding.token + " greatest=" + greatest);
         }
     }

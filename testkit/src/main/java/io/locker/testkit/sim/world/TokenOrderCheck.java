@@ -44,7 +44,7 @@ public final class TokenOrderCheck {
             if (excludes && grant.token() <= greatest.getOrDefault(other, 0L)) {
                 throw new Violation(
                         CheckedProperty.TOKEN_ORDER,
-                        "A later grant has no greater token. name=" + name + " claim="
+                        "A grant's token is not greater than that of an earlier grant. name=" + name + " claim="
                                 + grant.claim().id() + " token=" + grant.token() + " greatest=" + greatest.get(other));
             }
         }
