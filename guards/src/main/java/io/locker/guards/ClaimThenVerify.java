@@ -133,7 +133,7 @@ public final class ClaimThenVerify<C> implements AutoCloseable {
                             Loss.Reason.BROKEN,
                             hold.name(),
                             hold.token(),
-                            "The store does not know the hold. " + now.explain()),
+                            "The backend has no record of the hold. " + now.explain()),
                     null,
                     null);
         }
@@ -182,7 +182,7 @@ public final class ClaimThenVerify<C> implements AutoCloseable {
     }
 
     /**
-     * A write under a claim.
+     * A write operation that runs under a claim.
      *
      * @param <C> the type of a claim
      * @param <R> the type of the result

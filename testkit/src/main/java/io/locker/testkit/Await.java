@@ -13,14 +13,14 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waiting in tests: for a condition, never for a time, and never without a bound. Time for which the machine
+ * Utilities for waiting in tests, always for a condition and always with a timeout. Time for which the machine
  * {@linkplain PauseMeter stood still} does not count.
  */
 public final class Await {
-    /** What a test waits for something that should come soon, on a busy machine. */
+    /** The timeout for an event that should occur soon, even on a busy machine. */
     public static final Duration SOON = Duration.ofSeconds(20);
 
-    /** How long a test waits where it names no bound: enough for several JVMs to start on an overloaded machine. */
+    /** The default timeout, which is long enough for several JVMs to start on an overloaded machine. */
     public static final Duration EVENTUALLY = Duration.ofMinutes(1);
 
     /** A condition may be a question to a server, so whoever waits for long asks less often. */
@@ -30,12 +30,12 @@ public final class Await {
 
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(4);
 
-    /** Something did not happen in time: what failed is the waiting, not what is checked. */
+    /** Thrown when a wait times out, as distinct from a failed check. */
     public static final class OutOfTime extends AssertionError {
         private static final long serialVersionUID = 1L;
 
         /**
-         * Says what did not happen in time.
+         * Creates an error with the given message and cause.
          *
          * @param message a sentence, and fields
          * @param cause what else is known
@@ -61,7 +61,7 @@ public final class Await {
         while (!condition.getAsBoolean()) {
             if (left(begin, atMost) < 0) {
                 throw new OutOfTime(
-                        "What was awaited did not happen in time. awaited=" + what + " atMost=" + atMost, null);
+                        "Timed out waiting for a condition. awaited=" + what + " atMost=" + atMost, null);
             }
             LockSupport.parkNanos(pause);
             pause = Math.min(SELDOM_NANOS, pause + pause / 4);
@@ -75,7 +75,7 @@ public final class Await {
     }
 
     /**
-     * Waits until a condition holds, for {@link #EVENTUALLY}.
+     * Waits up to {@link #EVENTUALLY} until a condition holds.
      *
      * @param what what is awaited, for the message
      * @param condition what must become true
@@ -86,7 +86,8 @@ public final class Await {
     }
 
     /**
-     * Watches that a condition holds all the time. Afterwards the time has passed on {@link PauseFreeTime} too.
+     * Asserts that a condition holds throughout the given period. Afterwards the time has passed on
+     * {@link PauseFreeTime} too.
      *
      * @param during how long to watch
      * @param what what must hold, for the message
@@ -97,7 +98,7 @@ public final class Await {
         long begin = clock.nanos();
         do {
             if (!condition.getAsBoolean()) {
-                throw new AssertionError("What must hold all the time did not. what=" + what + " after="
+                throw new AssertionError("A condition that must stay true became false. what=" + what + " after="
                         + Duration.ofNanos(clock.nanos() - begin).toMillis() + "ms");
             }
             LockSupport.parkNanos(WATCH_NANOS);
@@ -105,7 +106,7 @@ public final class Await {
     }
 
     /**
-     * Watches that a hold stays valid that nobody takes away. That no heartbeat got through in time, because this
+     * Asserts that a hold stays valid throughout the given period. That no heartbeat got through in time, because this
      * process or the backend stood still, is {@link OutOfTime}; any other loss is a plain failure. For holds whose test
      * plants no fault.
      *
@@ -133,16 +134,16 @@ public final class Await {
      * @throws OutOfTime it was not, or because this process stood still
      */
     public static Loss loss(Hold hold) {
-        until("the loss is told", hold.lost()::isDone);
+        until("the loss is reported", hold.lost()::isDone);
         Loss loss = hold.lost().join();
         if (loss.reason() == Loss.Reason.PAUSED) {
-            throw new OutOfTime("This process stood still. loss=" + loss, null);
+            throw new OutOfTime("The test process was paused. loss=" + loss, null);
         }
         return loss;
     }
 
     /**
-     * Waits for a hold to end by its own time limit.
+     * Waits until a hold expires at its own time limit.
      *
      * @param hold the hold
      * @return how it was lost
@@ -157,7 +158,8 @@ public final class Await {
     }
 
     /**
-     * Requires that something has not taken too long. The bound is one that holds unless the machine stands still.
+     * Asserts that an operation has not exceeded a time limit. The bound is one that holds unless the machine stands
+     * still.
      *
      * @param begin when it began, by {@link System#nanoTime}
      * @param atMost how long it may take
@@ -169,13 +171,14 @@ public final class Await {
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         if (left(begin, atMost) < 0) {
             throw new OutOfTime(
-                    "It took too long. what=" + what + " took=" + took.toMillis() + "ms atMost=" + atMost, null);
+                    "The operation took too long. what=" + what + " took=" + took.toMillis() + "ms atMost="
+                            + atMost, null);
         }
         return took;
     }
 
     /**
-     * Requires that a lease cannot have run out. Unlike {@link #inTime}, this counts the time in which the machine
+     * Asserts that a lease cannot have expired yet. Unlike {@link #inTime}, this counts the time in which the machine
      * stood still, as the lease does.
      *
      * @param begin when its last renewal was sent, by {@link System#nanoTime}
@@ -188,7 +191,7 @@ public final class Await {
     }
 
     /**
-     * Requires that a lease cannot have run out on a given clock.
+     * Asserts that a lease cannot have expired yet on the given clock.
      *
      * @param clock the clock by which the lease ends
      * @param begin when its last renewal was sent, on that clock
@@ -200,13 +203,14 @@ public final class Await {
         Duration took = Duration.ofNanos(clock.nanos() - begin);
         if (took.compareTo(lease) >= 0) {
             throw new OutOfTime(
-                    "The lease may have run out. what=" + what + " took=" + took.toMillis() + "ms lease=" + lease,
+                    "The lease may have expired. what=" + what + " took=" + took.toMillis() + "ms lease=" + lease,
                     null);
         }
     }
 
     /**
-     * Lets time pass that the test itself is about, such as the length of a pause; never to wait for anything.
+     * Sleeps for a period that is part of the test scenario, such as the length of a pause. Do not use this method to
+     * wait for a condition.
      *
      * @param time how long
      */
@@ -218,7 +222,7 @@ public final class Await {
     }
 
     /**
-     * Waits for the outcome of something that runs elsewhere.
+     * Waits for the result of a future.
      *
      * @param future what is awaited
      * @param atMost after which time the test fails
@@ -234,17 +238,17 @@ public final class Await {
                 return future.get(Math.max(0, left(begin, atMost)), TimeUnit.NANOSECONDS);
             } catch (TimeoutException e) {
                 if (left(begin, atMost) <= 0) {
-                    throw new OutOfTime("What runs elsewhere did not end in time. atMost=" + atMost, e);
+                    throw new OutOfTime("Timed out waiting for a future. atMost=" + atMost, e);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new AssertionError("The test was interrupted while it waited.", e);
+                throw new AssertionError("The test was interrupted while waiting.", e);
             }
         }
     }
 
     /**
-     * Waits for the outcome of something that runs elsewhere, for {@link #EVENTUALLY}.
+     * Waits up to {@link #EVENTUALLY} for the result of a future.
      *
      * @param future what is awaited
      * @param <T> what it results in

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What every {@link ServiceConnector} promises, as tests.
+ * The contract tests that every {@link ServiceConnector} must pass.
  *
  * <p>A service extends this class in its own tests and supplies the way to it.
  */
@@ -57,7 +57,7 @@ public abstract class ServiceContract {
     ManualServiceClient a;
     ManualServiceClient b;
 
-    /** For the service's own tests to extend. */
+    /** Constructor for subclasses to call. */
     protected ServiceContract() {}
 
     /** A service that several clients can open. One test may find there what is left of others. */
@@ -76,8 +76,8 @@ public abstract class ServiceContract {
     }
 
     /**
-     * Supplies the service for one test: a new one, or one that tests share. Each test has names and sessions of its
-     * own, and ends its sessions.
+     * Returns the service for one test, which may be new or shared between tests. Each test has names and sessions of
+     * its own, and ends its sessions.
      *
      * @return the service; closed by the suite
      * @throws Exception if it cannot be made, which fails the test
@@ -160,7 +160,7 @@ public abstract class ServiceContract {
             String session = a.open(LEASE);
             a.carry(ManualServiceClient.acquire(session, 1, name));
 
-            Await.always(A_WHILE, "nothing more is told", () -> !isGranted(a, session));
+            Await.always(A_WHILE, "no further grant is reported", () -> !isGranted(a, session));
         }
 
         @Test
@@ -235,7 +235,7 @@ public abstract class ServiceContract {
             assertThat(b.carry(new Command.BreakHolds(name, "ann", "stuck", token)))
                     .isEqualTo(Reply.DONE);
 
-            Await.until("the holder is told", () -> a.events().stream().anyMatch(Event.Broken.class::isInstance));
+            Await.until("the holder is notified", () -> a.events().stream().anyMatch(Event.Broken.class::isInstance));
             assertThat(b.carry(new Command.BreakHolds(name, "ann", "stuck", token)))
                     .isEqualTo(Reply.UNKNOWN);
         }

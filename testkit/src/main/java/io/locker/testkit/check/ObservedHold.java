@@ -3,7 +3,7 @@ package io.locker.testkit.check;
 import io.locker.api.LockMode;
 
 /**
- * One hold as its holder saw it.
+ * A hold as observed by its holder.
  *
  * @param who the process and, after a slash, the thread; no blanks
  * @param mode in which mode
@@ -14,7 +14,7 @@ import io.locker.api.LockMode;
 public record ObservedHold(String who, LockMode mode, int permits, long token, Times times) {
 
     /**
-     * The moments in the life of a hold, in nanoseconds of the shared monotonic clock.
+     * The timestamps of a hold, in nanoseconds of the shared monotonic clock.
      *
      * @param asked just before the call that asked for it
      * @param queued from when on it counts as standing in the queue
@@ -24,7 +24,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     public record Times(long asked, long queued, long granted, long released) {
 
         /**
-         * Checks that the moments are in order.
+         * Checks that the timestamps are in order.
          *
          * @param asked as above
          * @param queued as above
@@ -33,14 +33,15 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
          */
         public Times {
             if (asked > queued || queued > granted || granted > released) {
-                throw new IllegalArgumentException("The moments of a hold are in order. asked=" + asked + " queued="
+                throw new IllegalArgumentException(
+                        "The timestamps of a hold must be in order. asked=" + asked + " queued="
                         + queued + " granted=" + granted + " released=" + released);
             }
         }
     }
 
     /**
-     * Returns which process held.
+     * Returns the name of the holder's process.
      *
      * @return what stands before the slash
      */
@@ -50,7 +51,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     }
 
     /**
-     * Returns the hold as one line of text without a line end.
+     * Returns the hold as one line of text, without a line terminator.
      *
      * @return the fields, separated by blanks
      */
@@ -60,7 +61,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     }
 
     /**
-     * Reads what {@link #encode()} wrote.
+     * Parses a line produced by {@link #encode()}.
      *
      * @param line one line
      * @return the hold
@@ -69,7 +70,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     public static ObservedHold decode(String line) {
         String[] fields = line.split(" ", -1);
         if (fields.length != 8) {
-            throw new IllegalArgumentException("A line of holds has eight fields. line=" + line);
+            throw new IllegalArgumentException("An encoded hold must have eight fields. line=" + line);
         }
         Times times = new Times(
                 Long.parseLong(fields[4]),

@@ -12,14 +12,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** A lock service as one client reaches it, through a gate at which a test can do harm. */
+/** A wrapper around one client's lock service that lets a test inject faults. */
 public final class FaultyService implements ServiceConnector {
     private final ServiceConnector inner;
     private final FaultyCalls gate;
     private final List<FaultyConnection> connections = new CopyOnWriteArrayList<>();
 
     /**
-     * Puts the gate before a service.
+     * Creates a wrapper around a service.
      *
      * @param inner the service, opened for one client
      * @param time the client's clock, which is held up together with the client
@@ -27,11 +27,11 @@ public final class FaultyService implements ServiceConnector {
     public FaultyService(ServiceConnector inner, PausableTime time) {
         this.inner = inner;
         gate = new FaultyCalls(time);
-        gate.onCut(() -> connections.forEach(connection -> connection.end("The test has cut the client off.")));
+        gate.onCut(() -> connections.forEach(connection -> connection.end("The test disconnected the client.")));
     }
 
     /**
-     * Returns the means to harm the client.
+     * Returns the client's fault injector.
      *
      * @return the same one each time
      */
@@ -128,12 +128,12 @@ public final class FaultyService implements ServiceConnector {
                         open.send(late);
                         return true;
                     });
-                    over("The calls are made late by the test.");
+                    over("The test delayed the calls.");
                     return false;
                 }
                 open.send(List.of(calls.get(0)));
                 if (gate.losesReply(kind)) {
-                    over("The test has lost the reply.");
+                    over("The test dropped the response.");
                     return false;
                 }
                 return true;

@@ -23,8 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A program that takes locks when told to: one command a line on its standard input, one answer a line on its standard
- * output. Tests start it as a process of its own, and kill and freeze it.
+ * A program that acquires locks on command, reading one command per line from standard input and writing one response
+ * per line to standard output. Tests start it as a process of its own, and kill and freeze it.
  *
  * <p>Arguments: the address, the lease in milliseconds, the name of the holder, and {@code true} if it keeps locks.
  * Commands, and their answers:
@@ -102,7 +102,7 @@ public final class LockTaker implements AutoCloseable {
                 case "stop" ->
                     say("stopped " + name + " "
                             + Objects.requireNonNull(loops.remove(name)).stop());
-                default -> say("failed " + name + " The command is not known. command=" + command[0]);
+                default -> say("failed " + name + " The command is unknown. command=" + command[0]);
             }
         } catch (LockException e) {
             say("failed " + name + " " + e.getMessage());
@@ -133,7 +133,7 @@ public final class LockTaker implements AutoCloseable {
     private Hold hold(String name) {
         Hold hold = holds.get(name);
         if (hold == null) {
-            throw new IllegalArgumentException("There is no hold of this name. name=" + name);
+            throw new IllegalArgumentException("The process does not hold this lock. name=" + name);
         }
         return hold;
     }
