@@ -77,7 +77,7 @@ final class LockedAccount {
                 write(connection, read(connection) + amount);
                 hold.check(); // throws if the lock was lost meanwhile: the transaction is rolled back
             }); // commits
-        } // and only then the next one may read
+        } // releases the lock after the commit, so the next holder reads the new data
         // endregion
     }
 

@@ -33,7 +33,7 @@ final class EtcdAddressTest {
         "etcd://my_host, An etcd host must be",
         "etcd://me:secret@one?ca=a.pem, need TLS",
         "etcds://one?cert=a.pem, given together",
-        "etcd://one?prefix=a, does not know"
+        "etcd://one?prefix=a, does not support"
     })
     void aWrongAddressIsRefusedWithoutItsPassword(String text, String sentence) {
         assertThatThrownBy(() -> parse(text))

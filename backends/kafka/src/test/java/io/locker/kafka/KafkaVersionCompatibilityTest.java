@@ -87,10 +87,10 @@ final class KafkaVersionCompatibilityTest {
             Loss loss = Await.get(hold.lost());
             assertThat(loss.reason()).isEqualTo(Loss.Reason.BACKEND_DOWN);
             assertThat(hold.isValid()).isFalse();
-            refuses(older, "This participant takes no part any more: The entry cannot be read.");
+            refuses(older, "This client has stopped following the log: The entry cannot be read.");
         }
         try (Locker newcomer = client()) {
-            refuses(newcomer, "This participant takes no part any more: The entry cannot be read.");
+            refuses(newcomer, "This client has stopped following the log: The entry cannot be read.");
         }
     }
 
@@ -101,7 +101,7 @@ final class KafkaVersionCompatibilityTest {
         }
 
         try (Locker newcomer = client()) {
-            refuses(newcomer, "It was written by another version of Locker. version=2 known=1");
+            refuses(newcomer, "was written by another version of Locker. version=2 known=1");
         }
     }
 

@@ -74,7 +74,7 @@ class NisFormatTest {
             nis://127.0.0.1                          | must name one server and a domain
             nis://127.0.0.1,127.0.0.2/d              | must name one server and a domain
             nis://127.0.0.1/d                        | ?secretFile=FILE
-            nis://127.0.0.1/d?secret=x               | does not know
+            nis://127.0.0.1/d?secret=x               | does not support
             nis://127.0.0.1/d?ypservPort=0           | between 1 and 65535
             nis://127.0.0.1/d?secretFile=DIR/none    | cannot be read
             nis://127.0.0.1/d?secretFile=DIR/short   | 32 to 4096 characters

@@ -124,15 +124,15 @@ class NisLockTest {
 
     @Test
     void whatNisCannotDoIsRefusedInASentence() {
-        refused(() -> ann.lock("no").shared().tryAcquire(), "has exclusive locks only");
-        refused(() -> ann.semaphore("no", 2).tryAcquire(1), "has exclusive locks only");
-        refused(() -> ann.election("no"), "has exclusive locks only");
-        refused(() -> ann.lock("no").takeTicket(), "keeps no queue");
-        refused(() -> ann.singleFlight("no"), "keeps no queue");
-        refused(() -> ann.mergePoint("no", MergeOptions.text(), batch -> {}), "keeps no queue");
+        refused(() -> ann.lock("no").shared().tryAcquire(), "has only exclusive locks");
+        refused(() -> ann.semaphore("no", 2).tryAcquire(1), "has only exclusive locks");
+        refused(() -> ann.election("no"), "has only exclusive locks");
+        refused(() -> ann.lock("no").takeTicket(), "has no queue");
+        refused(() -> ann.singleFlight("no"), "has no queue");
+        refused(() -> ann.mergePoint("no", MergeOptions.text(), batch -> {}), "has no queue");
         try (Hold hold = ann.lock("no").tryAcquire().orElseThrow()) {
-            refused(() -> hold.downgrade(LockMode.SHARED), "has exclusive locks only");
-            refused(() -> hold.attach("value", Duration.ofHours(1)), "has no time of its own");
+            refused(() -> hold.downgrade(LockMode.SHARED), "has only exclusive locks");
+            refused(() -> hold.attach("value", Duration.ofHours(1)), "has no clock");
         }
     }
 

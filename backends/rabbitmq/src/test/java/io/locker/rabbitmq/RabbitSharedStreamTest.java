@@ -125,7 +125,7 @@ final class RabbitSharedStreamTest {
     private static void refuses(Locker locker) {
         assertThatThrownBy(() -> take(locker, "another").close())
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageContaining("takes no part any more")
+                .hasMessageContaining("has stopped following the log")
                 .hasMessageMatching(".*(version of Locker|in this version).*");
     }
 }

@@ -72,7 +72,7 @@ final class ZooKeeperClientFactory {
             return;
         }
         if (!Files.isReadable(file)) {
-            throw BackendUnavailableException.lasting("A file for TLS cannot be read. file=" + file, null);
+            throw BackendUnavailableException.lasting("A TLS file cannot be read. file=" + file, null);
         }
         config.setProperty(store + ".location", file.toString());
         config.setProperty(store + ".type", "PEM");

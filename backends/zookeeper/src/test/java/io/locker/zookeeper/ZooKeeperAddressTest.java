@@ -44,7 +44,7 @@ final class ZooKeeperAddressTest {
         "zookeeper://one?acl=all, creator or open",
         "zookeeper://one?sessionTimeout=10, min=1",
         "zookeepers://one?cert=a&key=b&keyStore=c, both keyStore and cert",
-        "zookeeper://one?root=a, does not know"
+        "zookeeper://one?root=a, does not support"
     })
     void aWrongAddressIsRefusedWithoutItsPassword(String text, String sentence) {
         assertThatThrownBy(() -> parse(text))

@@ -52,14 +52,14 @@ final class ExitCodeTest extends CommandTest {
                 run a -- ./no/such/file           | 127 | The command was not found.
                 run a -- /etc/passwd              | 126 | The command cannot be executed.
                 run a -- /                        | 126 | The command cannot be executed.
-                run --at nonsense a -- true       | 78  | An address begins with a scheme and a colon
+                run --at nonsense a -- true       | 78  | An address must begin with a scheme and a colon
                 run --at memory: a -- true        | 78  | Other processes cannot share locks in memory
-                run --at foo:bar a -- true        | 78  | No backend on the class path knows this scheme.
-                ls --at foo:bar | 78 | No backend on the class path knows this scheme. scheme=foo known=[etcd, etcds, \
+                run --at foo:bar a -- true        | 78  | No backend on the class path supports this scheme.
+                ls --at foo:bar |78| No backend on the class path supports this scheme. scheme=foo known=[etcd, etcds, \
                 file, kafka, locker, lockers, mariadb, memory, memory-log, mysql, nis, postgres, postgresql, \
                 rabbitmq, rabbitmqs, redis, redis-sentinel, rediss, rediss-sentinel, valkey, valkeys, \
                 zookeeper, zookeepers]
-                run --at file:/?x=1 a -- true     | 78  | The address has a parameter that this backend does not know.
+                run --at file:/?x=1 a -- true | 78  | The address has a parameter that this backend does not support.
                 run --at file:/dev/null/x a -- true | 69 | The directory of the database cannot be used
                 ls --at file:/dev/null/x          | 69  | The directory of the database cannot be used
                 nonsense                          | 64  | Unknown command.
@@ -82,7 +82,7 @@ final class ExitCodeTest extends CommandTest {
             List<String> words =
                     List.of(Installation.shared().command().get(0), "ls", "--at", "etcds://127.0.0.1?ca=none");
             // One start does not pay for a cache of the classes of etcd.
-            assertRefused(start(words, WITHOUT_CACHE, Redirect.PIPE), 78, "A file for TLS cannot be read.");
+            assertRefused(start(words, WITHOUT_CACHE, Redirect.PIPE), 78, "A TLS file cannot be read.");
         }
 
         private static void assertRefused(TestProcess locker, int code, String sentence) {

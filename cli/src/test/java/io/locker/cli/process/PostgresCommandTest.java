@@ -62,7 +62,7 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
         sql(server, printed.out());
         assertThat(run("a", "--", "true").exitCode()).isZero();
 
-        assertFails(locker("schema", "--schema", "a b"), 64, "A schema name must have at most 63");
+        assertFails(locker("schema", "--schema", "a b"), 64, "A schema name must have 1 to 63");
     }
 
     @Test
@@ -102,7 +102,7 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
             assertFails(
                     run("--at", "postgresql://me:secret@127.0.0.1:" + port + "/app", "a", "--", "true"),
                     69,
-                    "No PostgreSQL server accepts connections there;");
+                    "No PostgreSQL server accepts connections at this address;");
         }
 
         @Test
@@ -121,7 +121,7 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
                 assertFails(
                         run("--at", strict.url().replace("postgres@", "me:secret@"), "a", "--", "true"),
                         77,
-                        "The PostgreSQL server refuses this user;");
+                        "The PostgreSQL server denied access;");
                 assertThat(run("--at", strict.url().replace("postgres@", "me:right@"), "a", "--", "true")
                                 .exitCode())
                         .isZero();

@@ -29,7 +29,7 @@ final class RabbitCommandTest extends ServerBackendCommandTest {
 
         assertThat(locker.exitCode()).isEqualTo(69);
         assertThat(locker.err())
-                .startsWith("locker: RabbitMQ does not know this user, or the password is wrong.")
+                .startsWith("locker: Authentication with RabbitMQ failed; check the user name and password.")
                 .doesNotContain("geheim");
         assertThat(locker.err().lines()).hasSize(1);
     }

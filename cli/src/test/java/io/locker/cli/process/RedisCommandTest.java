@@ -68,7 +68,7 @@ final class RedisCommandTest extends ServerBackendCommandTest {
 
             assertThat(locker.exitCode()).isEqualTo(69);
             assertThat(locker.err())
-                    .startsWith("locker: Redis does not know this user, or the password is wrong.")
+                    .startsWith("locker: Authentication with Redis failed; check the user name and password.")
                     .doesNotContain("falsch");
             assertThat(locker.err().lines()).hasSize(1);
         }
@@ -78,9 +78,9 @@ final class RedisCommandTest extends ServerBackendCommandTest {
                 delimiter = '|',
                 value = {
                     "redis:|The address must name a host",
-                    "redis://geheim@host/x|The path of an address of Redis is the number of a database.",
-                    "redis://geheim@host?x=1|The address has a parameter that this backend does not know.",
-                    "redis-sentinel://geheim@host|An address of Sentinels names the primary",
+                    "redis://geheim@host/x|The path of a Redis address must be a database number.",
+                    "redis://geheim@host?x=1|The address has a parameter that this backend does not support.",
+                    "redis-sentinel://geheim@host|A Sentinel address must name the monitored primary",
                 })
         void anAddressThatMakesNoSenseIsRefused(String address, String sentence) {
             TestProcess locker = run("--at", address, "a", "--", "true");

@@ -36,7 +36,7 @@ final class RemoteCommandTest extends CommandTest {
             value = {
                 "locker:|An address of Locker's server must name a host",
                 "locker://one:x|An address must have valid hosts",
-                "locker://one?token=geheim&x=1|The address has a parameter that this backend does not know.",
+                "locker://one?token=geheim&x=1|The address has a parameter that this backend does not support.",
             })
     void anAddressThatMakesNoSenseIsRefused(String address, String sentence) {
         TestProcess locker = run("--at", address, "a", "--", "true");

@@ -87,7 +87,7 @@ final class WaitingTest extends CommandTest {
     @Nested
     class AfterThePlaceWasLost {
         private static final String LOST = "locker: The position in the queue was lost; rejoining at the end."
-                + " name=a: The session ended while the claim waited";
+                + " name=a: The session ended while the claim was waiting";
 
         @Test
         void standsInLineAgainWhenItHadStoodStill() {

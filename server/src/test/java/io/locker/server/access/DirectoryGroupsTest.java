@@ -87,7 +87,7 @@ class DirectoryGroupsTest {
             ldap://localhost/a g                       | not a distinguished name
             ldaps://localhost/dc=a?ca=f g              | StartTLS
             ldap://localhost/dc=a?bindDn=cn=a g        | must be set together
-            ldap://localhost/dc=a?password=a g         | does not know
+            ldap://localhost/dc=a?password=a g         | does not support
             nis://localhost/d?refreshSeconds=0 g       | between 1 and 9999999 seconds
             nis://localhost/d?maxAgeSeconds=30 g       | shorter than the maximum age
             """)

@@ -79,7 +79,7 @@ final class OutOfMemoryExitTest {
         TestProcess.Result result = TestProcess.java(List.of("-Xmx32m"), Program.class, refused.name()).run();
 
         assertThat(result.exitCode()).as(result.output()).isEqualTo(OutOfMemoryExit.NO_MEMORY);
-        assertThat(result.output()).contains("locker server: The node is out of memory and exits");
+        assertThat(result.output()).contains("locker server: The node is out of memory and is exiting");
     }
 
     @Test

@@ -311,7 +311,7 @@ final class RemoteConnectionTest {
                 long begin = System.nanoTime();
 
                 assertThat(listener.end())
-                        .hasMessageStartingWith("Locker's server does not respond. address=127.0.0.1:");
+                        .hasMessageStartingWith("Locker's server is not responding. address=127.0.0.1:");
                 Await.inTime(begin, lease, "until the line ended");
             }
         }
@@ -360,7 +360,7 @@ final class RemoteConnectionTest {
                             List.of(new ExecuteCommand(i, new Command.Attach(request, new ClaimId("s", 1), text, 0))));
                 }
 
-                assertThat(listener.end()).hasMessageContaining("server does not");
+                assertThat(listener.end()).hasMessageContaining("server is not");
             }
         }
     }

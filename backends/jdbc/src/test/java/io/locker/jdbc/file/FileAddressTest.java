@@ -115,7 +115,7 @@ final class FileAddressTest {
         assertRefused("file:/x?lookAgain=0", "must be a duration");
         assertRefused("file:/x?lookAgain=-5", "must be a duration");
         assertRefused("file:/x?lookAgain=soon", "must be a duration");
-        assertRefused("file:/x?lookagain=5", "does not know");
+        assertRefused("file:/x?lookagain=5", "does not support");
     }
 
     private static void assertRefused(String address, String because) {

@@ -52,7 +52,7 @@ final class MysqlAddressTest {
             mysql://me:secret@h                          | must name a database
             mysql:///d                                   | must name a host
             mysql://h/d?prefx=a                          | prefix
-            mysql://h/d?transactionReplay=true           | does not know
+            mysql://h/d?transactionReplay=true           | does not support
             mysql://h/d?prefix=Big                       | lower-case
             mysql://h/d?connections=0                    | between 1 and 100
             mysql://h/d?connections=many                 | between 1 and 100

@@ -285,7 +285,7 @@ final class PostgresFailoverTest {
                             }
                         }))
                         .hasValueSatisfying(sentence ->
-                                assertThat(sentence).startsWith("The PostgreSQL server accepts no writes,"));
+                                assertThat(sentence).startsWith("The PostgreSQL server is a standby"));
             }
         }
 
