@@ -1,5 +1,6 @@
 package io.locker.hold;
 
+import io.locker.statemachine.RefusalMessages;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
@@ -39,7 +40,7 @@ public final class LockFailureTranslator {
 
     /** Returns the exception for a refusal by the lock state machine. */
     public static LockException refused(LockName name, Reply.Refused refused) {
-        String message = refused.detail() + " name=" + name.value();
+        String message = RefusalMessages.of(refused) + " name=" + name.value();
         return switch (refused.reason()) {
             case LIMIT_REACHED, TOO_LARGE -> new LimitReachedException(message);
             default -> new NotPermittedException(message, null);

@@ -118,11 +118,14 @@ public final class TlsOptions {
         return last.loaded();
     }
 
-    private static byte[] read(@Nullable Path file) {
+    private byte[] read(@Nullable Path file) {
+ if (file == null) {
+ return new byte[0];
+ }
         try {
-            return file == null ? new byte[0] : Files.readAllBytes(file);
+            return Files.readAllBytes(file);
         } catch (IOException e) {
-            throw unusable("file=" + file + " detail=" + (e instanceof NoSuchFileException ? "no such file" : e), e);
+            throw unusable(fields(file) + " detail=" + (e instanceof NoSuchFileException ? "no such file" : e), e);
         }
     }
 
@@ -143,12 +146,18 @@ public final class TlsOptions {
         }
     }
 
-    private static <T> T parseFile(Path file, Supplier<T> parser) {
+    private <T> T parseFile(Path file, Supplier<T> parser) {
         try {
             return parser.get();
         } catch (IllegalArgumentException e) {
-            throw unusable("file=" + file + " detail=" + e.getMessage(), e);
+            throw unusable(fields(file) + " detail=" + e.getMessage(), e);
         }
+    }
+
+    /** Names a file, and the parameter that refers to it. */
+    private String fields(Path file) {
+        String parameter = file.equals(ca) ? "ca" : file.equals(cert) ? "cert" : "key";
+        return parameter + "=" + file + " file=" + file;
     }
 
     private static BackendUnavailableException unusable(String fields, Exception cause) {

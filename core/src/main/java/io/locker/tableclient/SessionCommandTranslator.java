@@ -1,5 +1,6 @@
 package io.locker.tableclient;
 
+import io.locker.statemachine.RefusalMessages;
 import io.locker.api.LimitReachedException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
@@ -27,7 +28,7 @@ final class SessionCommandTranslator {
     /** What the table said to a question of a session. */
     static BackendResponse seen(Reply reply, boolean closes) {
         if (reply instanceof Reply.Refused refused) {
-            return new BackendResponse.Failed(new LimitReachedException(refused.detail()));
+            return new BackendResponse.Failed(new LimitReachedException(RefusalMessages.of(refused)));
         }
         return new BackendResponse.Alive(reply instanceof Reply.Done && !closes);
     }

@@ -388,6 +388,17 @@ public final class TestProcess implements AutoCloseable {
         }
 
         /**
+         * Appends the errors to a separate file that outlasts the process.
+         *
+         * @param file the file
+         * @return this builder
+         */
+        public Builder appendErrorsTo(Path file) {
+            errors = Redirect.appendTo(file.toFile());
+            return separateErrors();
+        }
+
+        /**
          * Sends the errors to the error stream of this process.
          *
          * @return this builder

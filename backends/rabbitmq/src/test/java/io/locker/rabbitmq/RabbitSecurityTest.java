@@ -168,10 +168,10 @@ final class RabbitSecurityTest {
     }
 
     @Test
-    void aFileWithoutCertificatesIsNamed() {
+    void aMissingCaFileIsNamedWithItsParameter() {
         assertThatThrownBy(() -> Locker.open("rabbitmqs://127.0.0.1:1/?ca=/no/such/file.pem"))
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageContaining("file=/no/such/file.pem");
+                .hasMessageContainingAll("file=/no/such/file.pem", "ca=/no/such/file.pem");
     }
 
     @Test

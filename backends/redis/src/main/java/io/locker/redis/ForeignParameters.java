@@ -44,7 +44,7 @@ final class ForeignParameters {
                     && !ALIASES.containsKey(name)
                     && !TRANSLATED.contains(name)
                     && !IGNORED.contains(name)) {
-                throw new IllegalArgumentException("The address has an unknown parameter. "
+                throw new IllegalArgumentException("The address has a parameter that this backend does not support. "
                         + uri.describeUnknown(name, ours));
             }
         }

@@ -145,7 +145,7 @@ final class RedisAddressTest {
                 "redis://one?prefix=|parameter prefix",
                 "redis://one?wait=all|must be a number",
                 "redis://one?allowEviction=yes|true or false",
-                "redis://one?pasword=secret|unknown parameter",
+                "redis://one?pasword=secret|does not support",
                 "redis://me@one?password=secret|same setting twice",
                 "redis://one/1?db=2|same setting twice",
                 "rediss://one?ca=a&ssl_ca_certs=b|same setting twice",

@@ -133,7 +133,7 @@ final class ClusterCommand implements Callable<Integer> {
             return change(
                     where,
                     cluster -> cluster.transfer(to),
-                    to.isEmpty() ? "Another node leads." : "The node leads. node=" + to);
+                    to.isEmpty() ? "Another node is now the leader." : "The node is now the leader. node=" + to);
         }
     }
 

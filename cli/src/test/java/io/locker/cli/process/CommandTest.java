@@ -1,5 +1,6 @@
 package io.locker.cli.process;
 
+import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.testkit.Await;
@@ -36,7 +37,7 @@ abstract class CommandTest {
 
     @AfterEach
     void stopWhatWasStarted() {
-        started.forEach(TestProcess::stop);
+        started.forEach(TestProcess::close);
     }
 
     /** The address of the locks of this test. */
@@ -86,32 +87,14 @@ abstract class CommandTest {
      * @param in its input
      */
     TestProcess start(List<String> command, Map<String, String> environment, Redirect in) {
-        Path out = directory.resolve("out" + started.size());
-        Path err = directory.resolve("err" + started.size());
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectInput(in)
-                .redirectOutput(out.toFile())
-                .redirectError(err.toFile());
-        Map<String, String> variables = builder.environment();
-        variables.keySet().removeIf(name -> name.startsWith("LOCKER_"));
-        variables.put("LOCKER_AT", at());
-        variables.put("XDG_CACHE_HOME", Installation.shared().cache().toString());
-        environment.forEach((name, value) -> {
-            variables.remove(name);
-            if (!value.isEmpty()) {
-                variables.put(name, value);
-            }
-        });
-        try {
-            Files.createFile(out);
-            Files.createFile(err);
-            TestProcess running = new TestProcess(builder.start(), out, err);
-            started.add(running);
-            return running;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        TestProcess running = TestProcess.command(command).directory(directory).input(in).appendOutputTo(file("out" + started.size())).appendErrorsTo(file("err" + started.size()))
+ .environment(variables -> variables.keySet().removeIf(name -> name.startsWith("LOCKER_")))
+ .environment("LOCKER_AT", at())
+ .environment("XDG_CACHE_HOME", Installation.shared().cache().toString())
+ .environment(variables -> environment.forEach((name, value) -> variables.compute(name, (key, old) -> value.isEmpty() ? null : value)))
+ .start();
+ started.add(running);
+ return running;
     }
 
     /** Waits until a command has its place in the queue of a lock. The line that says so comes before. */
@@ -123,6 +106,12 @@ abstract class CommandTest {
                             .anyMatch(waiter -> waiter.holder().endsWith(":" + waiting.pid())));
         }
         return waiting;
+    }
+
+    /** Waits for the idle {@code cat} beside the command. Before it runs, a signal to all reaches the command twice. */
+    static TestProcess awaitWitness(TestProcess run) {
+        Await.until("the witness", () -> run.descendants().stream().anyMatch(one -> one.info().command().orElse("").endsWith("/cat")));
+        return run;
     }
 
     /** A file of this test. */

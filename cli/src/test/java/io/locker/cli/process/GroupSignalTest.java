@@ -2,6 +2,7 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.Signals;
 import java.io.File;
@@ -26,9 +27,7 @@ final class GroupSignalTest extends CommandTest {
         words.addAll(Installation.shared().command());
         words.addAll(List.of("run", "a", "--"));
         words.addAll(List.of(command));
-        return start(words, Map.of(), Redirect.from(new File("/dev/null")))
-                .awaitOut("held")
-                .awaitWitness();
+        return awaitWitness(start(words, Map.of(), Redirect.from(new File("/dev/null"))).awaitOut("held"));
     }
 
     private static long times(TestProcess run, String word) {

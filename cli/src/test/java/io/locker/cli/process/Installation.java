@@ -1,5 +1,6 @@
 package io.locker.cli.process;
 
+import io.locker.testkit.TestProcess;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -94,9 +95,6 @@ final class Installation {
             return made;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
         }
     }
 
@@ -116,16 +114,8 @@ final class Installation {
     }
 
     /** Takes much longer than any other start, so it is not left to the first test. */
-    private void fillCache() throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(directory.resolve("locker").toString(), "--version");
-        builder.environment().put("XDG_CACHE_HOME", cache().toString());
-        Process filling = builder.redirectOutput(Redirect.DISCARD)
-                .redirectError(Redirect.INHERIT)
-                .start();
-        if (!filling.waitFor(2, TimeUnit.MINUTES) || filling.exitValue() != 0) {
-            filling.destroyForcibly();
-            throw new IllegalStateException("The installed command does not start.");
-        }
+    private void fillCache() {
+        TestProcess.command(directory.resolve("locker").toString(), "--version").environment("XDG_CACHE_HOME", cache().toString()).run().requireSuccess();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;

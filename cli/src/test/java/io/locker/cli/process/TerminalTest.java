@@ -2,6 +2,7 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -110,7 +111,7 @@ final class TerminalTest extends CommandTest {
             IgnoredSignals.assumeHeard("INT");
             String script = "trap 'echo got INT' INT; echo held; read line; read line; echo end";
             TestProcess run = onTerminal(locker("run a -- bash -c \"" + script + "\""), Map.of());
-            run.awaitOut("held").awaitWitness();
+            awaitWitness(run.awaitOut("held"));
             run.type("\u0003");
             run.awaitOut("got INT");
             run.type("x\ny\n");
@@ -128,7 +129,7 @@ final class TerminalTest extends CommandTest {
             Path told = Files.createFile(file("told"));
             String script = "trap 'echo HUP >>" + told + "' HUP; echo held; while :; do sleep 0.05; done";
             TestProcess run = onTerminal(locker("run a -- bash -c \"" + script + "\""), Map.of());
-            run.awaitOut("held").awaitWitness();
+            awaitWitness(run.awaitOut("held"));
             List<ProcessHandle> all = run.descendants();
             try {
                 run.signal("KILL");

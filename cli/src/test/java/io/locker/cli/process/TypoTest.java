@@ -2,6 +2,7 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.cli.support.ExitCode;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,15 +33,13 @@ final class TypoTest {
     void theMessageSaysWhatWasMeant(String line, String expected) throws Exception {
         List<String> command = new ArrayList<>(Installation.shared().command());
         command.addAll(List.of(line.split(" ")));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         // Without a home the launcher fills no cache for the kind of these addresses.
-        builder.environment().keySet().removeAll(Set.of("HOME", "XDG_CACHE_HOME", "JAVA_TOOL_OPTIONS"));
-        Process process = builder.start();
+ TestProcess.Result result = TestProcess.command(command).environment(variables -> variables.keySet().removeAll(Set.of("HOME", "XDG_CACHE_HOME", "JAVA_TOOL_OPTIONS"))).run();
 
-        assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+ assertThat(result.output())
                 .contains(expected)
                 .doesNotContain("secret")
                 .hasLineCount(1);
-        assertThat(process.waitFor()).isEqualTo(ExitCode.USAGE);
+        assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     }
 }

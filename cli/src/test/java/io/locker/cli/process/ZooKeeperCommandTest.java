@@ -2,6 +2,7 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.TestServers;
 import io.locker.testkit.server.ZooKeeperLaunchConfig;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package io.locker.server.http;
 
+import io.locker.statemachine.RefusalMessages;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DeadlockException;
 import io.locker.api.LimitReachedException;
@@ -85,7 +86,7 @@ final class ProblemMapper {
     }
 
     private static Problem refused(Reply.Refused refused) {
-        String detail = refused.detail();
+        String detail = RefusalMessages.of(refused);
         return switch (refused.reason()) {
             case SESSION_ENDED -> Problem.of(410, "session-ended", detail, false);
             case LIMIT_REACHED -> Problem.of(429, "limit-reached", detail, true);

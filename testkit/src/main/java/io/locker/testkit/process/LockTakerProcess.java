@@ -47,7 +47,7 @@ public final class LockTakerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts the program with the class path and the Java of this one.
+     * Starts the program with the class path and the JDK of this process.
      *
      * @param address where the locks live
      * @param holder how it names itself; no blanks
@@ -59,7 +59,7 @@ public final class LockTakerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a process whose client keeps locks that it takes again and again.
+     * Starts a process whose client keeps the locks that it acquires repeatedly.
      *
      * @param address where the locks are
      * @param holder the name of the holder

@@ -54,7 +54,7 @@ public record NisLaunchConfig(Map<String, List<String>> sources, String options,
     }
 
     /**
-     * Runs shell commands where the server runs. The files of the domain are in {@code /var/source} there.
+     * Runs shell commands in the server's namespaces. The files of the domain are in {@code /var/source} there.
      *
      * @param server the server
      * @param script the commands
@@ -68,7 +68,7 @@ public record NisLaunchConfig(Map<String, List<String>> sources, String options,
     }
 
     /**
-     * Says how to run a program of this machine in the network of the server.
+     * Returns the command prefix that runs a program in the server's network namespace.
      *
      * @param server the server
      * @return the words to put before the command
@@ -114,7 +114,7 @@ public record NisLaunchConfig(Map<String, List<String>> sources, String options,
                 "sh",
                 "-c",
                 "mount -t overlay overlay -o lowerdir=" + UNPACKED + "/usr:/usr /usr"));
-        Assumptions.assumeTrue(refusal.isEmpty(), "This user may not make the namespaces for NIS: " + refusal);
+        Assumptions.assumeTrue(refusal.isEmpty(), "This user may not create the namespaces for NIS: " + refusal);
         try (InputStream script = Objects.requireNonNull(NisLaunchConfig.class.getResourceAsStream(SCRIPT))) {
             Files.copy(script, instance.directory().resolve(SCRIPT));
             Path source = Files.createDirectory(instance.directory().resolve("source"));

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * @param primary the port of the server whose standby it is; 0 for a server of its own
  */
 public record PostgresLaunchConfig(List<String> settings, int primary) implements ServerLaunchConfig {
-    /** A server that is fast and would lose its last commits with the machine, though not with its process. */
+    /** A fast server, whose latest commits survive a crash of its process but not a power failure. */
     public static final PostgresLaunchConfig PLAIN =
             new PostgresLaunchConfig(List.of("fsync=off", "max_connections=500"), 0);
 
@@ -60,7 +60,7 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
     }
 
     /**
-     * Adds settings, of which a later one wins.
+     * Adds settings, which override earlier ones.
      *
      * @param more such as {@code fsync=on}
      * @return a kind of its own
@@ -71,7 +71,7 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
     }
 
     /**
-     * Makes it the standby of another server, of which it begins as a copy.
+     * Returns the configuration of a standby that starts as a copy of another server.
      *
      * @param server the primary, which runs
      * @return a kind of its own
@@ -171,7 +171,7 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
         return "postgresql://postgres@" + LOOPBACK + ":" + port + "/postgres";
     }
 
-    /** Greets the server, which answers with a question for the user only if it serves. */
+    /** Tests whether the server accepts logins. */
     @Override
     public boolean isReady(int port) {
         try (Socket socket = new Socket()) {

@@ -15,8 +15,7 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * A server's certificate that only those trust who are told to, with its key: made with the tool that comes with every
- * JDK.
+ * A self-signed server certificate and its key, created with the JDK's {@code keytool}.
  *
  * @param certificate a file in PEM
  * @param key a file in PEM
@@ -26,7 +25,7 @@ public record TestCertificate(Path certificate, Path key) {
     private static final String ALIAS = "server";
 
     /**
-     * Makes one, in place of what another left in the folder.
+     * Creates a certificate, and replaces any earlier one in the folder.
      *
      * @param folder where the files go
      * @param names for whom, as in {@code san=ip:127.0.0.1}
@@ -51,7 +50,7 @@ public record TestCertificate(Path certificate, Path key) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("The certificate cannot be made. names=" + names, e);
+            throw new IllegalStateException("The certificate cannot be created. names=" + names, e);
         }
     }
 

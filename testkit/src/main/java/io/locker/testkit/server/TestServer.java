@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server that tests work with. One that was started for them can be harmed: killed without a warning, frozen, started
+ * A server for tests. One that was started for them can be harmed: killed without a warning, frozen, started
  * again on the same port and data.
  */
 public final class TestServer implements AutoCloseable {
@@ -44,7 +44,7 @@ public final class TestServer implements AutoCloseable {
         return new TestServer(url, kind, null);
     }
 
-    /** Starts a server and waits until it serves. */
+    /** Starts a server and waits until it is ready. */
     static TestServer start(ServerLaunchConfig kind, ServerInstance instance) {
         TestServer server = new TestServer(kind.url(instance.port()), kind, instance);
         kind.prepare(instance).forEach(step -> run(instance, step));
@@ -58,7 +58,7 @@ public final class TestServer implements AutoCloseable {
     }
 
     /**
-     * Returns how a client reaches the server.
+     * Returns the server's URL.
      *
      * @return the URL
      */
@@ -88,23 +88,23 @@ public final class TestServer implements AutoCloseable {
 
     private ServerInstance place() {
         if (instance == null) {
-            throw new UnsupportedOperationException("This server is not ours to harm. url=" + url);
+            throw new UnsupportedOperationException("The test did not start this server, so it must not stop or change it. url=" + url);
         }
         return instance;
     }
 
-    /** Starts the server on its port and its data, and waits until it serves. Does nothing while it runs. */
+    /** Starts the server on its port and its data, and waits until it is ready. Does nothing while it runs. */
     public void restart() {
         launch();
         Await.until(kind.startsWithin(), kind.name() + " on port " + port() + " serves", () -> {
             if (!isAlive()) {
-                throw new IllegalStateException("The server ended at its start. kind=" + kind.name() + log());
+                throw new IllegalStateException("The server exited during its start. kind=" + kind.name() + log());
             }
             return kind.isReady(port());
         });
     }
 
-    /** Kills the server, deletes its data, starts it on the same port, and waits until it serves. */
+    /** Kills the server, deletes its data, starts it on the same port, and waits until it is ready. */
     public void restartEmpty() {
         ServerInstance here = place();
         kill();
@@ -177,7 +177,7 @@ public final class TestServer implements AutoCloseable {
         lock.lock();
         try {
             if (process == null) {
-                throw new IllegalStateException("The server does not run. kind=" + kind.name());
+                throw new IllegalStateException("The server is not running. kind=" + kind.name());
             }
             String kill = "kill -" + name + " ";
             StringBuilder script = new StringBuilder(kill + process.pid() + " || exit; ");
@@ -231,7 +231,7 @@ public final class TestServer implements AutoCloseable {
  private static void run(ServerInstance instance, List<String> command) {
  try (TestProcess step = logged(instance, command).start()) {
  if (step.exitCode() != 0) {
- throw new IllegalStateException("A command did not succeed. command=" + command + " log=" + step.out());
+ throw new IllegalStateException("A command failed. command=" + command + " log=" + step.out());
  }
  }
     }
@@ -252,7 +252,7 @@ public final class TestServer implements AutoCloseable {
         }
     }
 
-    /** Kills the server and removes its data; one that somebody else runs is left alone. */
+    /** Kills the server and removes its data; an external server is left alone. */
     @Override
     public void close() {
         if (instance == null) {

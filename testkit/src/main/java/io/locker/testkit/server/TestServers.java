@@ -23,7 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds real servers for tests: the first hit wins.
+ * Finds real servers for tests, using the first source that has one.
  *
  * <ol>
  *   <li>The URL in the variable {@code LOCKER_TEST_X}, such as {@code LOCKER_TEST_REDIS}, for a {@linkplain #shared
@@ -81,7 +81,7 @@ public final class TestServers {
     }
 
     /**
-     * Starts a server for one test alone, to be harmed. Several may be started at a time, by a thread each.
+     * Starts a server for a single test, which may stop or change it. Several may be started at a time, by a thread each.
      *
      * @param kind which kind
      * @return the server, which serves; closed by the caller, or at the latest with this process
@@ -160,7 +160,7 @@ public final class TestServers {
     }
 
     /**
-     * Says which servers the tests of this process worked with until now.
+     * Lists the servers that the tests of this process have used so far.
      *
      * @return one line for each, with kind, version, source, and how often a test asked for it; none if no test did
      */
@@ -174,7 +174,7 @@ public final class TestServers {
     }
 
     /**
-     * Finds a port of the loopback address at which nobody listens, which no other test is given meanwhile.
+     * Finds a free port on the loopback address, and reserves it against other tests.
      *
      * @return the port
      */

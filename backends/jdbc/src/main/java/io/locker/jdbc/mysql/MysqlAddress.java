@@ -141,7 +141,7 @@ final class MysqlAddress {
                 return;
             }
             if (!known.contains(usual) && !SWITCHES.contains(usual)) {
-                throw new IllegalArgumentException("The address has an unknown parameter. "
+                throw new IllegalArgumentException("The address has a parameter that this backend does not support. "
                         + given.describeUnknown(name, known));
             }
             if (parameters.put(usual, value) != null) {
