@@ -23,7 +23,7 @@ public final class BridgeLock implements Lock {
      * Creates a lock that combines the two given locks. No I/O.
      *
      * @param oldLock the lock of the other library; its lease must also cover the wait for the new lock
-     * @param newLock such as {@link DistributedLock#asJucLock()}
+     * @param newLock the new lock, such as {@link DistributedLock#asJucLock()}
      */
     public BridgeLock(Lock oldLock, Lock newLock) {
         this.oldLock = Objects.requireNonNull(oldLock, "oldLock");

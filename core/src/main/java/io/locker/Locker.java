@@ -76,7 +76,7 @@ public final class Locker implements AutoCloseable {
 
     /**
      * Opens a client with the given options. Makes one attempt; {@link BackendUnavailableException#mayPass()} indicates
-     * whether another may succeed.
+     * whether a retry may succeed.
      *
      * @param uri the address of the backend
      * @param options the options of the client
@@ -94,14 +94,16 @@ public final class Locker implements AutoCloseable {
 
     /**
      * Opens a client whose password can change, such as a cloud provider's access token. The client calls the supplier
-     * for each new connection, on a thread of its own, and never twice at a time. If a later call fails or takes more
-     * than half of the request timeout, the client logs a warning and uses the previous password.
+     * for each new connection, on a thread of its own, and never concurrently. If a later call fails or takes more than
+     * half of the request timeout, the client logs a warning and uses the previous password.
      *
      * @param uri the address, with a user if the backend needs one
      * @param options the client's options
-     * @param password returns the current password, which replaces any in the address or in {@code passwordFile}
+     * @param password the supplier of the current password, which replaces any in the address or in
+     *     {@code passwordFile}
      * @return a client, to be closed
-     * @throws IllegalArgumentException as {@link #open(String)}, or if the backend takes no password
+     * @throws IllegalArgumentException if {@link #open(String)} would reject the address, or the backend does not
+     *     accept a password
      * @throws BackendUnavailableException if the backend cannot be reached or used, or the supplier's first call fails
      */
     public static Locker open(String uri, LockerOptions options, Supplier<String> password) {
@@ -183,7 +185,7 @@ public final class Locker implements AutoCloseable {
      * @param name the name of the semaphore; semaphores and locks share one namespace
      * @param limit the total number of permits, at least 1
      * @return the semaphore
-     * @throws IllegalArgumentException if the name is not a {@link LockName} or the limit is out of range
+     * @throws IllegalArgumentException if the name is not a valid {@link LockName} or the limit is out of range
      */
     public DistributedSemaphore semaphore(String name, int limit) {
         return client.semaphore(named(name), limit);
@@ -193,8 +195,8 @@ public final class Locker implements AutoCloseable {
      * Returns a multi-lock, which acquires either all of the named locks or none of them. No I/O.
      *
      * @param names at least one name; a name given twice counts once
-     * @return the group of locks
-     * @throws IllegalArgumentException if there is no name or one is not a {@link LockName}
+     * @return the multi-lock
+     * @throws IllegalArgumentException if no name is given, or a name is not a valid {@link LockName}
      */
     public MultiLock all(String... names) {
         return client.all(Arrays.stream(Objects.requireNonNull(names, "names"))
@@ -219,7 +221,7 @@ public final class Locker implements AutoCloseable {
      * @param name the name of the group, and the prefix of its locks
      * @param count the number of shards, which are named {@code "0"}, {@code "1"} and so on
      * @return the group
-     * @throws IllegalArgumentException if the name is not a {@link LockName}, or the count is not positive
+     * @throws IllegalArgumentException if the name is not a valid {@link LockName}, or the count is not positive
      */
     public ShardGroup shards(String name, int count) {
         return shards(
@@ -233,7 +235,7 @@ public final class Locker implements AutoCloseable {
      * @param shards the names of the shards, in any order
      * @return the group
      * @throws IllegalArgumentException if there is no shard, a shard's name is empty or repeated, or
-     *     {@code name/shards/shard} is not a {@link LockName}
+     *     {@code name/shards/shard} is not a valid {@link LockName}
      */
     public ShardGroup shards(String name, Collection<String> shards) {
         return client.shards(named(name), Objects.requireNonNull(shards, "shards"));
@@ -244,11 +246,11 @@ public final class Locker implements AutoCloseable {
      *
      * @param name the name of the merge point, and of the lock under which its workers run
      * @param options the codecs and limits
-     * @param worker applies the operations of all waiting callers, on a thread of this client
+     * @param worker the worker, which applies the operations of all waiting callers, on a thread of this client
      * @param <O> the type of the operations
      * @param <R> the type of the results
      * @return the merge point
-     * @throws IllegalArgumentException if the name is not a {@link LockName}
+     * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
     public <O, R> MergePoint<O, R> mergePoint(String name, MergeOptions<O, R> options, MergePoint.Worker<O, R> worker) {
         LockName checked = named(name);
@@ -262,7 +264,7 @@ public final class Locker implements AutoCloseable {
      *
      * @param name the name of the single flight, and of the lock under which it computes
      * @return the single flight
-     * @throws IllegalArgumentException if the name is not a {@link LockName}
+     * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
     public SingleFlight<String> singleFlight(String name) {
         return singleFlight(name, TextCodec.text());
@@ -272,10 +274,10 @@ public final class Locker implements AutoCloseable {
      * Returns a single flight, which runs a computation once for all concurrent callers. No I/O.
      *
      * @param name the name of the single flight, and of the lock under which it computes
-     * @param codec converts the result to and from text
+     * @param codec the codec that converts the result to and from text
      * @param <T> the type of the result
      * @return the single flight
-     * @throws IllegalArgumentException if the name is not a {@link LockName}
+     * @throws IllegalArgumentException if the name is not a valid {@link LockName}
      */
     public <T> SingleFlight<T> singleFlight(String name, TextCodec<T> codec) {
         LockName checked = named(name);
@@ -285,12 +287,13 @@ public final class Locker implements AutoCloseable {
     /**
      * Returns a single flight whose computations have their own time limit. No I/O.
      *
-     * @param name the name of the result and of its lock
-     * @param codec converts the result to and from text
-     * @param maxRunTime replaces the client's {@linkplain io.locker.api.WorkerOptions#withMaxRunTime time limit}
+     * @param name the name of the single flight, and of the lock under which it computes
+     * @param codec the codec that converts the result to and from text
+     * @param maxRunTime the maximum run time of a computation, which replaces the client's
+     *     {@linkplain io.locker.api.WorkerOptions#withMaxRunTime time limit}
      * @param <T> the type of the result
      * @return the single flight
-     * @throws IllegalArgumentException if the name is not a {@link LockName}, or the limit is out of range
+     * @throws IllegalArgumentException if the name is not a valid {@link LockName}, or the limit is out of range
      */
     public <T> SingleFlight<T> singleFlight(String name, TextCodec<T> codec, Duration maxRunTime) {
         LockName checked = named(name);
@@ -330,7 +333,7 @@ public final class Locker implements AutoCloseable {
 
     /**
      * Returns the state of several locks, like {@link DistributedLock#inspect}. On {@code file:}, {@code postgresql:}
-     * and {@code redis:} one request serves 250 locks; each request blocks for the request timeout at most.
+     * and {@code redis:} one request reads up to 250 locks; each request blocks for at most the request timeout.
      *
      * @param names the locks, such as a page of {@link #names}
      * @return the state of each lock, in the same order; not an atomic snapshot
@@ -374,7 +377,7 @@ public final class Locker implements AutoCloseable {
     /**
      * Checks that the backend has the capabilities that the program relies on. Call this method at startup.
      *
-     * @param needed the capabilities needed
+     * @param needed the required capabilities
      * @return this client
      * @throws NotPermittedException if any capability is missing; the message lists all missing ones
      */

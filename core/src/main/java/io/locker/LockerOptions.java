@@ -16,7 +16,7 @@ import java.util.Objects;
  *
  * <p>The defaults are a lease of 30 seconds, a request timeout of five seconds, the system's monotonic clock, and a
  * holder shown as {@code host:pid}. With that lease, a hold survives an outage or a pause of 25 seconds, and a crashed
- * holder blocks its locks for up to 30.
+ * holder blocks its locks for up to 30 seconds.
  *
  * @param lease how long holds outlive this process, unless {@linkplain AcquireOptions#lease(Duration) set for a hold};
  *     from 100 ms to ten years
@@ -28,7 +28,7 @@ import java.util.Objects;
  * @param unrenewedLease the lease of holds that are acquired {@linkplain AcquireOptions#withoutRenewal() without
  *     renewal} and set no lease; four seconds by default, and equal to {@code lease} once that is set
  * @param workers how the client runs the workers of merge points and the computations of single flights
- * @param maxClaims how many acquires may wait or hold at a time on a store
+ * @param maxClaims the maximum number of claims, waiting or granted, that the client may have on a store
  */
 public record LockerOptions(
         Duration lease,
@@ -83,7 +83,7 @@ public record LockerOptions(
      * @param keepsLocks whether the client keeps locks that it takes repeatedly
      * @param unrenewedLease how long holds without renewal last
      * @param workers how workers and computations run
-     * @param maxClaims how many acquires may wait or hold at a time on a store
+     * @param maxClaims the maximum number of claims, waiting or granted, that the client may have on a store
      */
     public LockerOptions {
         AcquireOptions.defaults().lease(lease).lease(Objects.requireNonNull(unrenewedLease, "unrenewedLease"));
@@ -144,7 +144,7 @@ public record LockerOptions(
     /**
      * Sets the lease of holds that do not set their own.
      *
-     * @param lease from 100 ms to ten years
+     * @param lease the lease, from 100 ms to ten years
      * @return a modified copy
      */
     public LockerOptions withLease(Duration lease) {
@@ -154,7 +154,7 @@ public record LockerOptions(
     /**
      * Sets how long one request to the backend may take.
      *
-     * @param requestTimeout from 10 ms to ten minutes
+     * @param requestTimeout the request timeout, from 10 ms to ten minutes
      * @return a modified copy
      */
     public LockerOptions withRequestTimeout(Duration requestTimeout) {
@@ -164,7 +164,7 @@ public record LockerOptions(
     /**
      * Sets the name of this client, which other clients see when they wait for its locks.
      *
-     * @param holder such as {@code billing on web-2}
+     * @param holder the name, such as {@code billing on web-2}
      * @return a modified copy
      */
     public LockerOptions withHolder(String holder) {
@@ -178,7 +178,7 @@ public record LockerOptions(
      * although the lock was unused. Another client's {@code tryAcquire} can take half a second, because it recalls the
      * lock.
      *
-     * @param keepsLocks false to send every release to the backend
+     * @param keepsLocks true to keep locks; false to send every release to the backend
      * @return a modified copy
      */
     public LockerOptions withKeptLocks(boolean keepsLocks) {
@@ -190,7 +190,7 @@ public record LockerOptions(
      * {@linkplain TimeSource#followsRealTime() follows real time}. On any other clock, the default lease is four
      * seconds.
      *
-     * @param time such as a virtual clock
+     * @param time the time source, such as a virtual clock
      * @return a modified copy
      */
     public LockerOptions withTime(TimeSource time) {
@@ -202,7 +202,7 @@ public record LockerOptions(
     /**
      * Sets the executor, the concurrency and the time limit for merge workers and single-flight computations.
      *
-     * @param workers such as {@code WorkerOptions.defaults().withMaxConcurrency(10)}
+     * @param workers the worker options, such as {@code WorkerOptions.defaults().withMaxConcurrency(10)}
      * @return a modified copy
      */
     public LockerOptions withWorkers(WorkerOptions workers) {
@@ -210,11 +210,11 @@ public record LockerOptions(
     }
 
     /**
-     * Sets the maximum number of claims that this client may have on a store at a time, whether waiting or granted. A
-     * further one fails at once with a {@link io.locker.api.LimitReachedException}. Logs and the lock server apply
+     * Sets the maximum number of claims that this client may have on a store at a time, whether waiting or granted. Any
+     * further claim fails at once with a {@link io.locker.api.LimitReachedException}. Logs and the lock server apply
      * their own limits instead.
      *
-     * @param maxClaims at least 1; the default is 150,000
+     * @param maxClaims the maximum number of claims, at least 1; the default is 150,000
      * @return a modified copy
      */
     public LockerOptions withMaxClaims(int maxClaims) {

@@ -62,7 +62,7 @@ public final class AcquireOptions {
      *
      * @param longest the maximum wait; zero to try once without waiting
      * @return the options
-     * @throws IllegalArgumentException if it is negative or longer than ten years
+     * @throws IllegalArgumentException if the duration is negative or longer than ten years
      */
     public static AcquireOptions within(Duration longest) {
         return DEFAULTS.waitAtMost(longest);
@@ -73,7 +73,7 @@ public final class AcquireOptions {
      *
      * @param longest the maximum wait; zero to try once without waiting
      * @return a modified copy
-     * @throws IllegalArgumentException if it is negative or longer than ten years
+     * @throws IllegalArgumentException if the duration is negative or longer than ten years
      */
     public AcquireOptions waitAtMost(Duration longest) {
         return new AcquireOptions(check("longest", longest, 0), lease, maxHold, holdAtLeast, settings);
@@ -83,9 +83,9 @@ public final class AcquireOptions {
      * Sets the lease, which is how long the hold outlives this process if it dies. Each distinct lease that a client
      * uses costs one more session with its own heartbeat.
      *
-     * @param lease at least 100 ms; the default is the client's lease
+     * @param lease the lease, at least 100 ms; the default is the client's lease
      * @return a modified copy
-     * @throws IllegalArgumentException if it is shorter than 100 ms or longer than ten years
+     * @throws IllegalArgumentException if the duration is shorter than 100 ms or longer than ten years
      */
     public AcquireOptions lease(Duration lease) {
         return new AcquireOptions(within, check("lease", lease, 100), maxHold, holdAtLeast, settings);
@@ -94,9 +94,10 @@ public final class AcquireOptions {
     /**
      * Sets the maximum duration of the hold. When it elapses, the lock is released and the hold is reported as lost.
      *
-     * @param maxHold at least 1 ms, and not shorter than {@link #holdAtLeast(Duration)}; the default is no limit
+     * @param maxHold the maximum hold time, at least 1 ms, and not shorter than {@link #holdAtLeast(Duration)}; the
+     *     default is no limit
      * @return a modified copy
-     * @throws IllegalArgumentException if it is shorter than 1 ms or longer than ten years
+     * @throws IllegalArgumentException if the duration is shorter than 1 ms or longer than ten years
      */
     public AcquireOptions maxHold(Duration maxHold) {
         return new AcquireOptions(within, lease, check("maxHold", maxHold, 1), holdAtLeast, settings);
@@ -110,14 +111,14 @@ public final class AcquireOptions {
      *
      * @param least the minimum hold time; zero for none
      * @return a modified copy
-     * @throws IllegalArgumentException if it is negative or longer than ten years
+     * @throws IllegalArgumentException if the duration is negative or longer than ten years
      */
     public AcquireOptions holdAtLeast(Duration least) {
         return new AcquireOptions(within, lease, maxHold, check("least", least, 0), settings);
     }
 
     /**
-     * Turns renewal off: the hold ends when its lease is over, even if this process is alive. If neither these options
+     * Turns renewal off: the hold ends when its lease expires, even if this process is alive. If neither these options
      * nor those of the client set a lease, it is four seconds.
      *
      * @return a modified copy
@@ -142,7 +143,7 @@ public final class AcquireOptions {
     /**
      * Sets a description of the hold's purpose, which is shown to waiting clients.
      *
-     * @param purpose at most 200 characters, without control characters or unpaired surrogates
+     * @param purpose the description; at most 200 characters, without control characters or unpaired surrogates
      * @return a modified copy
      * @throws IllegalArgumentException if the text is too long or contains such characters
      */
@@ -161,7 +162,8 @@ public final class AcquireOptions {
      * <p>An actor is a sequential activity, such as a request, a job or a thread. A name denotes the same actor in all
      * processes.
      *
-     * @param actor at most 200 characters, without control characters or unpaired surrogates; empty for no actor
+     * @param actor the name of the actor; at most 200 characters, without control characters or unpaired surrogates;
+     *     empty for no actor
      * @return a modified copy
      * @throws IllegalArgumentException if the text is too long or contains such characters
      */
@@ -174,7 +176,7 @@ public final class AcquireOptions {
      * Sets the template of the lock's name, such as {@code orders/{id}}. A {@link LockObserver} gets the template
      * instead of the name, so metrics have one series for all orders. The backend never sees it.
      *
-     * @param nameTemplate at most 200 characters, without control characters or unpaired surrogates
+     * @param nameTemplate the template; at most 200 characters, without control characters or unpaired surrogates
      * @return a modified copy
      * @throws IllegalArgumentException if the text is too long or contains such characters
      */
@@ -242,7 +244,7 @@ public final class AcquireOptions {
     /**
      * Returns the minimum hold time.
      *
-     * @return the time from the grant; zero for none
+     * @return the minimum hold time, counted from the grant; zero for none
      */
     public Duration holdAtLeast() {
         return holdAtLeast;
@@ -251,7 +253,7 @@ public final class AcquireOptions {
     /**
      * Returns whether the lease is renewed.
      *
-     * @return true unless switched off
+     * @return true unless renewal was turned off
      */
     public boolean renewal() {
         return settings.renewal;

@@ -19,7 +19,7 @@ public final class BackendUnavailableException extends LockException {
     /**
      * Creates an exception for a transient failure, such as a server that is restarting.
      *
-     * @param message a constant sentence, followed by {@code key=value} fields
+     * @param message the detail message: a fixed sentence, followed by {@code key=value} fields
      * @param cause the error from the driver, or null
      */
     public BackendUnavailableException(String message, @Nullable Throwable cause) {
@@ -34,7 +34,7 @@ public final class BackendUnavailableException extends LockException {
     /**
      * Creates an exception for a permanent failure, such as a wrong password. A waiting acquire does not retry it.
      *
-     * @param message a constant sentence, followed by {@code key=value} fields
+     * @param message the detail message: a fixed sentence, followed by {@code key=value} fields
      * @param cause the error from the driver, or null
      * @return the exception
      */

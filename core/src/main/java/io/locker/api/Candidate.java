@@ -12,7 +12,7 @@ public interface Candidate extends AutoCloseable {
     /**
      * Returns the name of this candidate.
      *
-     * @return the name it joined with
+     * @return the name with which this candidate joined
      */
     String name();
 
@@ -27,7 +27,7 @@ public interface Candidate extends AutoCloseable {
     /**
      * Waits until this candidate leads. After a timeout or an interrupt, the candidate keeps its place in the queue.
      *
-     * @param timeout the maximum wait, on the client's clock; zero or less does not wait
+     * @param timeout the maximum wait, on the client's clock; zero or less to return without waiting
      * @return the leadership; empty if the timeout elapsed or the candidate has left
      * @throws InterruptedException if the thread is interrupted while waiting
      */
@@ -38,14 +38,14 @@ public interface Candidate extends AutoCloseable {
     /**
      * Returns whether this candidate has left the election, because it or its client was closed. No I/O.
      *
-     * @return true if it will never lead again
+     * @return true if this candidate will never lead again
      */
     boolean hasLeft();
 
     /**
      * Leaves the election, and resigns if this candidate is the leader. Waits for the body to end and for the lock to
      * be released, for at most one lease plus one request timeout; a body that runs longer no longer prevents other
-     * candidates from leading. Does not wait if the body itself calls it. If the lock is granted concurrently, it is
+     * candidates from leading. Does not wait if called from the body. If the lock is granted concurrently, it is
      * released in the background. Never throws; a second call only waits.
      */
     @Override

@@ -7,8 +7,8 @@ import java.time.Duration;
  * and {@link #lost}. A hold that changes its mode remains the same claim.
  *
  * <p>The methods run shortly after the event, one at a time, on a thread that the client reserves for observers. The
- * client logs what they throw. While 100,000 events wait for slow observers, it reports no new claims. Durations come
- * from the client's monotonic clock.
+ * client logs any exception that they throw. While 100,000 events are queued for slow observers, the client reports no
+ * new claims. Durations come from the client's monotonic clock.
  */
 public interface ClaimObserver {
 
@@ -43,14 +43,14 @@ public interface ClaimObserver {
     /**
      * Called when the program has released the hold.
      *
-     * @param held the time from the grant until the backend answered the release, or that request timed out
+     * @param held the time from the grant until the backend responded to the release, or that request timed out
      */
     default void released(Duration held) {}
 
     /**
      * Called when the hold is lost, even if the loss is discovered only on release.
      *
-     * @param held the time from the grant until the client noticed
+     * @param held the time from the grant until the client detected the loss
      * @param reason why the hold was lost
      */
     default void lost(Duration held, Loss.Reason reason) {}

@@ -15,7 +15,7 @@ public final class DeadlockException extends LockException {
     /**
      * Creates the exception.
      *
-     * @param cycle which actor waits for which lock, one entry per step, starting with the caller
+     * @param cycle the actors and the locks that they wait for, one entry per step, starting with the caller
      */
     public DeadlockException(List<String> cycle) {
         super(

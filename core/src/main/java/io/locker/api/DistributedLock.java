@@ -64,11 +64,11 @@ public interface DistributedLock {
     /**
      * Acquires the lock with the given options.
      *
-     * @param options how long to wait, and how to hold
+     * @param options the options for acquiring and holding the lock
      * @return the hold
      * @throws InterruptedException if interrupted while waiting; the claim was withdrawn
-     * @throws LockTimeoutException if it was not granted in time; the claim was withdrawn. The exception names the
-     *     holder
+     * @throws LockTimeoutException if the lock was not granted in time; the claim was withdrawn. The exception names
+     *     the holder
      * @throws BackendUnavailableException if the backend could not be used; nothing is held. The client retries a
      *     {@linkplain BackendUnavailableException#mayPass() transient} failure until the wait ends, and queues again if
      *     its session was lost. An unlimited wait fails on a transient failure only if this client has never opened a
@@ -85,7 +85,7 @@ public interface DistributedLock {
      * {@linkplain LockInfo.Holder#isKept() keeps} the lock, this method recalls it and waits at most half a second for
      * it.
      *
-     * @return the hold; empty if the lock is held or has waiters, which {@link #inspect()} shows
+     * @return the hold; empty if the lock is held or has waiters (see {@link #inspect()})
      * @throws BackendUnavailableException if the backend could not be reached; nothing is held
      */
     default Optional<Hold> tryAcquire() {
@@ -100,7 +100,7 @@ public interface DistributedLock {
      * @param options the options for the hold
      * @return the hold; empty if the lock is held or has waiters
      * @throws BackendUnavailableException if the backend could not be reached; nothing is held
-     * @throws IllegalArgumentException if the options contradict each other or ask to wait; to wait, use
+     * @throws IllegalArgumentException if the options contradict each other or require waiting; to wait, use
      *     {@link #acquire(AcquireOptions)}
      */
     Optional<Hold> tryAcquire(AcquireOptions options);
@@ -108,7 +108,7 @@ public interface DistributedLock {
     /**
      * Acquires the lock asynchronously with the default options.
      *
-     * @return the same as {@link #acquireAsync(AcquireOptions)}
+     * @return a future of the hold, as for {@link #acquireAsync(AcquireOptions)}
      */
     default CompletableFuture<Hold> acquireAsync() {
         return acquireAsync(AcquireOptions.defaults());
@@ -118,16 +118,16 @@ public interface DistributedLock {
      * Acquires the lock asynchronously. Cancelling the future withdraws the claim from the queue. If the lock is
      * granted after the future was cancelled, it is released.
      *
-     * @param options how long to wait, and how to hold
-     * @return a future of the hold; completes exceptionally with what {@link #acquire(AcquireOptions)} would throw. Its
-     *     stages run on the client's callback thread
+     * @param options the options for acquiring and holding the lock
+     * @return a future of the hold; completes exceptionally with the exception that {@link #acquire(AcquireOptions)}
+     *     would throw. Its stages run on the client's callback thread
      */
     CompletableFuture<Hold> acquireAsync(AcquireOptions options);
 
     /**
      * Takes a ticket with the default options.
      *
-     * @return the same as {@link #takeTicket(AcquireOptions)}
+     * @return the ticket, as for {@link #takeTicket(AcquireOptions)}
      */
     default Ticket takeTicket() {
         return takeTicket(AcquireOptions.defaults());
@@ -139,8 +139,8 @@ public interface DistributedLock {
      * @param options the options for the hold, and the maximum wait, after which the ticket is withdrawn
      * @return the ticket; the lock may already have been granted
      * @throws LockException as for {@link #acquire(AcquireOptions)}
-     * @throws IllegalArgumentException if the options contradict each other or ask to {@linkplain Waiting#poll poll},
-     *     which takes no place in the queue
+     * @throws IllegalArgumentException if the options contradict each other or specify {@linkplain Waiting#poll
+     *     polling}, which takes no place in the queue
      */
     Ticket takeTicket(AcquireOptions options);
 
@@ -149,8 +149,8 @@ public interface DistributedLock {
      *
      * @param body the work; it receives the hold, and should pass its token to the resource
      * @param <R> the type of the result
-     * @return what the body returned
-     * @throws LockLostException if the hold was lost before the body ended; carries the body's result
+     * @return the result of the body
+     * @throws LockLostException if the hold was lost before the body ended; the exception carries the body's result
      * @throws Exception if the body or {@link #acquire()} throws it
      */
     default <R> R call(Body<R> body) throws Exception {
@@ -160,12 +160,12 @@ public interface DistributedLock {
     /**
      * Acquires the lock, runs the body, and releases the lock.
      *
-     * @param options how long to wait, and how to hold
+     * @param options the options for acquiring and holding the lock
      * @param body the work; it receives the hold, and should pass its token to the resource
      * @param <R> the type of the result
-     * @return what the body returned
-     * @throws LockLostException if the hold was lost before the body ended; carries the body's result, or what it threw
-     *     as its cause
+     * @return the result of the body
+     * @throws LockLostException if the hold was lost before the body ended; the exception carries the body's result, or
+     *     has the body's exception as its cause
      * @throws Exception if the body or {@link #acquire(AcquireOptions)} throws it
      */
     <R> R call(AcquireOptions options, Body<R> body) throws Exception;
@@ -180,13 +180,13 @@ public interface DistributedLock {
 
     /**
      * Forcibly ends all holds of this lock, whichever clients own them. This method is meant for operators, not for
-     * normal program logic. Each former holder gets a loss with {@link Loss.Reason#BROKEN}, and its token is lower than
-     * the next holder's.
+     * normal program logic. Each former holder's hold is reported as lost with {@link Loss.Reason#BROKEN}, and its
+     * token is lower than the next holder's.
      *
      * @param reason the explanation that former holders see; not empty, and without unpaired surrogates
-     * @return the lock as it was before
-     * @throws BackendUnavailableException if nothing was changed
-     * @throws OutcomeUnknownException if it may have been broken
+     * @return the state of the lock before it was broken
+     * @throws BackendUnavailableException if the backend could not be used; nothing was changed
+     * @throws OutcomeUnknownException if the outcome is unknown; the lock may have been broken
      */
     LockInfo breakHolds(String reason);
 
@@ -197,11 +197,11 @@ public interface DistributedLock {
      *
      * @param reason the explanation for the old holder; not blank, and without unpaired surrogates
      * @param token the {@linkplain LockInfo.Holder#token() token} that {@link #inspect()} reported
-     * @return the lock as it was before, or empty if it is not held with this token. If the client had to repeat its
-     *     request, the result may be empty because the first attempt broke the lock
-     * @throws BackendUnavailableException if nothing was changed
-     * @throws OutcomeUnknownException if the lock may have been broken; a retry is safe
-     * @throws UnsupportedOperationException if this lock does not come from a {@code Locker}
+     * @return the state of the lock before it was broken, or empty if it is not held with this token. If the client had
+     *     to repeat its request, the result may be empty because the first attempt broke the lock
+     * @throws BackendUnavailableException if the backend could not be used; nothing was changed
+     * @throws OutcomeUnknownException if the outcome is unknown; the lock may have been broken, and a retry is safe
+     * @throws UnsupportedOperationException if this lock was not obtained from a {@code Locker}
      */
     default Optional<LockInfo> breakHolds(String reason, FencingToken token) {
         throw new UnsupportedOperationException("This lock cannot be broken by token. name=" + name());
@@ -226,25 +226,25 @@ public interface DistributedLock {
     /**
      * Returns a view like {@link #asJucLock()} that acquires with options.
      *
-     * @param options the options for the hold; the methods of {@link Lock} say how to wait
+     * @param options the options for the hold; the methods of {@link Lock} determine how to wait
      * @return a new view, which keeps its own hold counts
      * @throws IllegalArgumentException if the options specify how to wait, or contradict each other
-     * @throws UnsupportedOperationException if this lock does not come from a {@code Locker}
+     * @throws UnsupportedOperationException if this lock was not obtained from a {@code Locker}
      */
     default Lock asJucLock(AcquireOptions options) {
         throw new UnsupportedOperationException("This lock does not implement asJucLock with options. name=" + name());
     }
 
     /**
-     * Returns a {@link ReadWriteLock} view of this lock. Its read lock is shared and its write lock exclusive, whatever
-     * {@link #mode()} is. Both behave like {@link #asJucLock()}.
+     * Returns a {@link ReadWriteLock} view of this lock. Its read lock is shared and its write lock exclusive,
+     * regardless of {@link #mode()}. Both behave like {@link #asJucLock()}.
      *
      * <p>A writer may also take the read lock. If it then unlocks the write lock, it continues as a reader, and no
      * other writer can intervene. A reader cannot take the write lock, as it would wait for itself: {@code tryLock}
      * returns false at once, and the other methods throw an {@link IllegalMonitorStateException}.
      *
      * @return a new view, which keeps its own hold counts
-     * @throws UnsupportedOperationException if this lock does not come from a {@code Locker}
+     * @throws UnsupportedOperationException if this lock was not obtained from a {@code Locker}
      */
     default ReadWriteLock asJucReadWriteLock() {
         throw new UnsupportedOperationException("This lock does not implement asJucReadWriteLock. name=" + name());
@@ -254,7 +254,7 @@ public interface DistributedLock {
      * Acquires the lock, or returns an empty result if the timeout elapses first. The caller waits in the queue.
      *
      * @param timeout the maximum wait, at most ten years; zero or less to try once
-     * @return the hold, or empty if it was not granted in time
+     * @return the hold, or empty if the lock was not granted in time
      * @throws InterruptedException if interrupted while waiting; nothing is held
      * @throws LockException if the backend failed or refused the request; nothing is held
      */
@@ -286,7 +286,7 @@ public interface DistributedLock {
      * Runs an action while holding the lock. Unlike {@code call}, this method does not declare {@code Exception} unless
      * the body does.
      *
-     * @param options how long to wait, and how to hold
+     * @param options the options for acquiring and holding the lock
      * @param body the work, which runs on the calling thread
      * @param <X> the checked exception of the body, if any
      * @throws X if the body throws it; the lock is released
@@ -325,7 +325,7 @@ public interface DistributedLock {
      * Computes a result while holding the lock. Unlike {@code call}, this method does not declare {@code Exception}
      * unless the body does.
      *
-     * @param options how long to wait, and how to hold
+     * @param options the options for acquiring and holding the lock
      * @param body the work, which runs on the calling thread
      * @param <R> the type of the result
      * @param <X> the checked exception of the body, if any
@@ -361,7 +361,7 @@ public interface DistributedLock {
          * Runs the work while the lock is held.
          *
          * @param hold the hold, for checking validity and reading the token; it is released afterwards
-         * @return the result, as {@link Callable#call()}
+         * @return the result, as for {@link Callable#call()}
          * @throws Exception if the work fails
          */
         R run(Hold hold) throws Exception;

@@ -34,7 +34,7 @@ public interface DistributedSemaphore {
      * @param permits the number of permits, from 1 to the limit
      * @return a hold of these permits
      * @throws InterruptedException if interrupted while waiting; the claim was withdrawn
-     * @throws IllegalArgumentException if the number is out of range
+     * @throws IllegalArgumentException if the number of permits is out of range
      * @throws LockException as for {@link DistributedLock#acquire(AcquireOptions)}
      */
     default Hold acquire(int permits) throws InterruptedException {
@@ -45,10 +45,10 @@ public interface DistributedSemaphore {
      * Acquires permits.
      *
      * @param permits the number of permits, from 1 to the limit
-     * @param options how long to wait, and how to hold
+     * @param options the options for acquiring and holding the permits
      * @return a hold of these permits
      * @throws InterruptedException if interrupted while waiting; the claim was withdrawn
-     * @throws IllegalArgumentException if the number is out of range
+     * @throws IllegalArgumentException if the number of permits is out of range
      * @throws LockException as for {@link DistributedLock#acquire(AcquireOptions)}
      */
     Hold acquire(int permits, AcquireOptions options) throws InterruptedException;
@@ -66,8 +66,8 @@ public interface DistributedSemaphore {
      * Acquires permits asynchronously.
      *
      * @param permits the number of permits, from 1 to the limit
-     * @param options how long to wait, and how to hold
-     * @return the same as {@link DistributedLock#acquireAsync(AcquireOptions)}
+     * @param options the options for acquiring and holding the permits
+     * @return a future of the hold, as for {@link DistributedLock#acquireAsync(AcquireOptions)}
      */
     CompletableFuture<Hold> acquireAsync(int permits, AcquireOptions options);
 
@@ -84,7 +84,7 @@ public interface DistributedSemaphore {
      *
      * @param permits the number of permits
      * @param timeout the maximum wait, at most ten years; zero or less to try once
-     * @return the hold, or empty if it was not granted in time
+     * @return the hold, or empty if the permits were not granted in time
      * @throws InterruptedException if interrupted while waiting; nothing is held
      * @throws LockException if the backend failed or refused the request; nothing is held
      */

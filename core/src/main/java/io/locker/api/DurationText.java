@@ -11,11 +11,11 @@ public final class DurationText {
     private DurationText() {}
 
     /**
-     * Formats a duration. One of a minute or more is shown in its two largest units, and a shorter one with
+     * Formats a duration. A duration of a minute or more is shown in its two largest units, and a shorter one with
      * milliseconds.
      *
      * @param duration the duration to format
-     * @return such as {@code 340 ms}, {@code 10.367 s}, {@code 3 min 5 s} or {@code 2 d 2 h}
+     * @return the formatted duration, such as {@code 340 ms}, {@code 10.367 s}, {@code 3 min 5 s} or {@code 2 d 2 h}
      */
     public static String of(Duration duration) {
         Objects.requireNonNull(duration, "duration");

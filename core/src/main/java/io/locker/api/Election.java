@@ -44,7 +44,7 @@ public interface Election {
      * Returns a view of this election that uses the given lease instead of the client's. A shorter lease replaces a
      * dead leader sooner, and tolerates only shorter outages. Candidates with different leases can compete. No I/O.
      *
-     * @param lease the lease of candidates that join through the result; at least 100 ms
+     * @param lease the lease of candidates that join through the returned view; at least 100 ms
      * @return the election with that lease; this object is unchanged
      * @throws IllegalArgumentException if the lease is out of range
      */
@@ -53,12 +53,12 @@ public interface Election {
     }
 
     /**
-     * Joins the election without a {@link Body} to run as the leader. The candidate leads from its turn until it
+     * Joins the election without a {@link Body} to run as the leader. Once elected, the candidate leads until it
      * resigns, leaves or loses the leadership. This suits programs that check {@link Candidate#leadership()} before
      * each action. The election does not wait for such actions: when the candidate gives up the leadership, the next
      * one leads at once. Finish the work first, or run it in a body.
      *
-     * @param candidate as for {@link #join(String, Body)}
+     * @param candidate the name of the candidate, as for {@link #join(String, Body)}
      * @return the candidate, to be closed
      * @throws IllegalArgumentException as for {@link #join(String, Body)}
      */
@@ -86,8 +86,8 @@ public interface Election {
     /**
      * Returns the current leader. Sends one request to the backend.
      *
-     * @return the leader; empty if there is none, as during a hand-over. A dead leader is returned until its death is
-     *     detected, which a waiting candidate does when the lease expires
+     * @return the leader; empty if there is none, as during a hand-over. A dead leader is still returned until its
+     *     death is detected; a waiting candidate detects it when the lease expires
      * @throws BackendUnavailableException if the backend did not respond
      */
     Optional<Leader> leader();
@@ -106,14 +106,14 @@ public interface Election {
      * <p>The observer polls the backend ({@code Capabilities.lookAgain()}: 250 ms on {@code file:}, half a second on
      * {@code postgresql:} and {@code etcd:}, otherwise 1 s), together with the other observers of its client. On
      * {@code kafka:} and {@code rabbitmq:} each poll appends an entry that all clients read. A change is therefore
-     * reported within one interval plus one request. Changes in quicker succession may be skipped, but the last one is
-     * always reported, and never out of order. Nothing is reported while the backend does not respond;
+     * reported within one interval plus one request. Changes that occur more frequently may be skipped, but the last
+     * one is always reported, and never out of order. Nothing is reported while the backend does not respond;
      * {@link Observation#seenAgo()} returns the age of the last result.
      *
      * <p>An observer occupies a pooled daemon thread only while its listener runs. A listener that blocks does not stop
      * other listeners, and receives the latest state when it returns. Its exceptions are logged.
      *
-     * @param listener receives the leader, or empty if there is none
+     * @param listener the listener, which receives the leader, or an empty value if there is none
      * @return the observation, to be closed
      */
     Observation observe(Consumer<Optional<Leader>> listener);

@@ -141,8 +141,8 @@ public interface Hold extends AutoCloseable {
      * Throws if the hold is no longer {@linkplain #isValid() valid}. Call this method between the steps of a long task.
      * No I/O.
      *
-     * @throws LockLostException if it was lost; the work must stop
-     * @throws IllegalStateException if it was released
+     * @throws LockLostException if the hold was lost; the work must stop
+     * @throws IllegalStateException if the hold was released
      */
     void check();
 
@@ -153,9 +153,9 @@ public interface Hold extends AutoCloseable {
      *
      * @param maxHold how much longer the hold may last; from 1 ms to ten years
      * @param holdAtLeast how much longer the lock stays taken, even if it is released; from zero to {@code maxHold}
-     * @throws IllegalArgumentException if a time is outside these limits; nothing was changed
+     * @throws IllegalArgumentException if a duration is outside these limits; nothing was changed
      * @throws LockLostException if the hold was lost; it stays lost
-     * @throws IllegalStateException if it was released
+     * @throws IllegalStateException if the hold was released
      * @throws NotPermittedException if the backend lacks {@code STORE_TIME} and {@code holdAtLeast} is not zero, or if
      *     this is the hold of a leader or one of several locks granted in one step; nothing was changed
      */
@@ -194,17 +194,18 @@ public interface Hold extends AutoCloseable {
      * Attaches a value to the lock, where the next holder and {@link DistributedLock#inspect()} can read it. It
      * replaces any previous value.
      *
-     * @param text at most 4,000 characters, without unpaired surrogates
+     * @param text the value; at most 4,000 characters, without unpaired surrogates
      * @param keepFor how long to keep the value, on the store's clock, even while the lock is free; at most ten years.
      *     An expired value takes no space. Zero keeps it for as long as the lock has a holder or a waiter. A backend
      *     with a queue but no clock accepts only zero and the maximum, 3650 days, which keeps the value until it is
      *     replaced
-     * @throws IllegalArgumentException if the text or the time is outside these limits; nothing was attached
+     * @throws IllegalArgumentException if the text or the duration is outside these limits; nothing was attached
      * @throws NotPermittedException if {@code keepFor} needs a clock and the backend has none (capability
      *     {@code STORE_TIME})
      * @throws LockLostException if the hold was lost; nothing was attached
-     * @throws BackendUnavailableException if nothing was attached; a retry is safe
-     * @throws OutcomeUnknownException if it may have been attached; a retry with the same value is safe
+     * @throws BackendUnavailableException if the backend could not be used; nothing was attached, and a retry is safe
+     * @throws OutcomeUnknownException if the outcome is unknown; the value may have been attached, and a retry with the
+     *     same value is safe
      */
     void attach(String text, Duration keepFor);
 
@@ -247,7 +248,7 @@ public interface Hold extends AutoCloseable {
      * @throws OutcomeUnknownException if no response arrived; this hold is still held until its lease ends, and an
      *     upgrade that was granted anyway is undone as soon as the backend can be reached
      * @throws IllegalStateException if this hold was released, or another thread is changing its mode
-     * @throws IllegalArgumentException if the options ask for a lease, a maximum or a minimum hold time that this hold
+     * @throws IllegalArgumentException if the options specify a lease, a maximum or a minimum hold time that this hold
      *     does not have; the options with which it was acquired are always accepted
      */
     Hold upgrade(AcquireOptions options) throws InterruptedException;
@@ -264,11 +265,11 @@ public interface Hold extends AutoCloseable {
     /**
      * Downgrades this hold to a weaker mode without releasing the lock. The token does not change.
      *
-     * @param mode {@link LockMode#UPDATE} or {@link LockMode#SHARED}, weaker than the present one
-     * @return a hold of the new mode; this one counts as released
+     * @param mode {@link LockMode#UPDATE} or {@link LockMode#SHARED}, weaker than the current mode
+     * @return a hold in the new mode; this hold counts as released
      * @throws NotPermittedException if the mode is not weaker
      * @throws LockLostException if the hold was lost
-     * @throws IllegalStateException if it was released, or another thread is changing its mode
+     * @throws IllegalStateException if the hold was released, or another thread is changing its mode
      */
     Hold downgrade(LockMode mode);
 
@@ -289,14 +290,15 @@ public interface Hold extends AutoCloseable {
      * Releases like {@link #release()}, without waiting for the response. The hold becomes invalid at once, and the
      * release is sent on a thread of the client. Completing or cancelling the returned future has no effect.
      *
-     * @return a future of what {@link #release()} would return; completes exceptionally with what that would throw,
-     *     after the client's request timeout at the latest. Its stages run on the client's callback thread
+     * @return a future of the result of {@link #release()}; completes exceptionally with the exception that
+     *     {@code release} would throw, after the client's request timeout at the latest. Its stages run on the client's
+     *     callback thread
      */
     CompletableFuture<Release> releaseAsync();
 
     /**
-     * Releases like {@link #release()}, but never throws. A loss is reported by {@link #lost()}. A release without a
-     * response is retried in the background, so the lock may still be held when this method returns.
+     * Releases like {@link #release()}, but never throws. A loss is reported by {@link #lost()}. If the backend does
+     * not respond, the release is retried in the background, so the lock may still be held when this method returns.
      */
     @Override
     void close();

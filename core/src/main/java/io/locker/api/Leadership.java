@@ -30,12 +30,13 @@ public interface Leadership {
      * value applies only while this candidate leads, and is removed just before the leadership passes on. Waits for the
      * backend for at most the client's request timeout.
      *
-     * @param value at most 3,900 characters, without unpaired surrogates; empty for none
+     * @param value the value to publish; at most 3,900 characters, without unpaired surrogates; empty for none
      * @throws IllegalArgumentException if the value is outside these limits; nothing was published
      * @throws IllegalStateException if the leadership was given up and has passed on; nothing was published
      * @throws LockLostException if the leadership was lost; nothing was published
-     * @throws BackendUnavailableException if nothing was published; a retry is safe
-     * @throws OutcomeUnknownException if it may have been published; a retry with the same value is safe
+     * @throws BackendUnavailableException if the backend could not be used; nothing was published, and a retry is safe
+     * @throws OutcomeUnknownException if the outcome is unknown; the value may have been published, and a retry with
+     *     the same value is safe
      */
     void publish(String value);
 
@@ -43,7 +44,7 @@ public interface Leadership {
      * Returns how the leadership ended, or an empty result if it has not ended. Compares the monotonic clock with the
      * deadline each time; no I/O.
      *
-     * @return how it ended; empty while the candidate leads
+     * @return how the leadership ended; empty while the candidate leads
      */
     Optional<LeadershipEnd> end();
 
@@ -51,7 +52,7 @@ public interface Leadership {
      * Waits until the leadership ends. The interrupt that signals the end to the body does not cause an exception here,
      * and is cleared, so the body's remaining work is not interrupted.
      *
-     * @return how it ended
+     * @return how the leadership ended
      * @throws InterruptedException if interrupted for any other reason; the candidate still leads
      */
     LeadershipEnd awaitEnd() throws InterruptedException;
@@ -63,15 +64,16 @@ public interface Leadership {
     void resign();
 
     /**
-     * Gives up the leadership in favor of a waiting candidate. Each of the other candidates yields to it once, so if it
-     * has left in the meantime, the next in line leads after that. If it has died, this takes until its lease expires.
-     * If this leader's body does not end within one lease, the next in line leads, as after {@link #resign()}. Close
-     * this candidate before the client is closed or the process exits, because the successor is recorded only after the
-     * body has ended.
+     * Gives up the leadership in favor of a waiting candidate. Each of the other candidates yields to the successor
+     * once. If the successor has left in the meantime, the next in line leads after they have all yielded. If it has
+     * died, the hand-over is delayed until its lease expires. If this leader's body does not end within one lease, the
+     * next in line leads, as after {@link #resign()}. Close this candidate before the client is closed or the process
+     * exits, because the successor is recorded only after the body has ended.
      *
      * <p>Checks with one request to the backend that the candidate is waiting, and does not wait for it to take over.
      *
-     * @param candidate the name of the next leader; if several candidates have it, the first in the queue
+     * @param candidate the name of the next leader; if several candidates have this name, the first in the queue is
+     *     chosen
      * @return false if the leadership had already ended or no such candidate is waiting, in which case nothing was
      *     changed
      * @throws BackendUnavailableException if the backend did not respond; nothing was changed and a retry is safe

@@ -6,14 +6,14 @@ import java.util.Optional;
 /**
  * A description of how a leadership ended.
  *
- * @param reason why it ended
+ * @param reason why the leadership ended
  * @param loss the loss if the reason is {@link Reason#LOST}; otherwise empty
  */
 public record LeadershipEnd(Reason reason, Optional<Loss> loss) {
     /**
      * Validates the components.
      *
-     * @param reason why it ended
+     * @param reason why the leadership ended
      * @param loss the loss if the reason is {@link Reason#LOST}
      */
     public LeadershipEnd {

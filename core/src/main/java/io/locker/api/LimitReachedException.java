@@ -10,7 +10,7 @@ public final class LimitReachedException extends LockException {
     /**
      * Creates the exception.
      *
-     * @param message a constant sentence, followed by fields that name the limit and its value
+     * @param message the detail message: a fixed sentence, followed by fields that name the limit and its value
      */
     public LimitReachedException(String message) {
         super(message, Effect.NOTHING_CHANGED, null);

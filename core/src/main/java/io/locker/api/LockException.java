@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The sealed base class of lock failures. Each exception reports whether {@linkplain #effect() anything was changed}
  * and whether {@linkplain #retryIsSafe() a retry is safe}.
  *
- * <p>The message begins with a constant sentence, followed by {@code key=value} fields.
+ * <p>The message begins with a fixed sentence, followed by {@code key=value} fields.
  */
 public abstract sealed class LockException extends RuntimeException
         permits LockTimeoutException,

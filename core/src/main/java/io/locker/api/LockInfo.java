@@ -9,7 +9,7 @@ import java.util.Optional;
  * A snapshot of the state of a lock.
  *
  * @param name the name of the lock
- * @param limit the total number of permits if it is in use as a semaphore; 0 for a lock with modes
+ * @param limit the total number of permits if the lock is in use as a semaphore; 0 for a lock with modes
  * @param holders the holders; empty if the lock is free
  * @param waiters the waiters, in queue order
  * @param value the attached value, if any
@@ -21,7 +21,7 @@ public record LockInfo(
      * Copies the components.
      *
      * @param name the name of the lock
-     * @param limit the total number of permits if it is in use as a semaphore
+     * @param limit the total number of permits if the lock is in use as a semaphore
      * @param holders the holders
      * @param waiters the waiters, in queue order
      * @param value the attached value, if any
@@ -36,7 +36,7 @@ public record LockInfo(
     /**
      * Returns whether the lock has no holder.
      *
-     * @return whether it is free
+     * @return true if the lock is free
      */
     public boolean isFree() {
         return holders.isEmpty();
@@ -45,7 +45,7 @@ public record LockInfo(
     /**
      * Returns this snapshot as {@code key=value} fields for a message.
      *
-     * @return such as {@code name=a holder=web-2 purpose=cron held=12 s token=43008 waiters=3}
+     * @return the fields, such as {@code name=a holder=web-2 purpose=cron held=12 s token=43008 waiters=3}
      */
     public String explain() {
         StringBuilder text = new StringBuilder("name=").append(name.value());
@@ -127,7 +127,7 @@ public record LockInfo(
      * The details of one grant.
      *
      * @param token the fencing token
-     * @param heldFor the time since the grant by the store's clock; empty if it has none
+     * @param heldFor the time since the grant by the store's clock; empty if the store has no clock
      * @param released whether the hold was released and lasts only because of its minimum hold time
      * @param kept whether its client {@linkplain Holder#isKept() keeps} it between its holds
      */

@@ -45,7 +45,7 @@ public record LockName(String value) implements Comparable<LockName> {
      * different names.
      *
      * @param text any text, of any length
-     * @return the same name in every process and every version
+     * @return the name, which is the same in every process and every version
      */
     public static LockName encode(String text) {
         return LockNameEncoding.encode(Objects.requireNonNull(text, "text"));

@@ -21,7 +21,7 @@ public final class LockTimeoutException extends LockException {
      * Creates the exception with additional message fields.
      *
      * @param seen the last known state of the lock, with its holders and waiters
-     * @param more further {@code key=value} fields for the message; may be empty
+     * @param more additional {@code key=value} fields for the message; may be empty
      */
     public LockTimeoutException(LockInfo seen, String more) {
         super(

@@ -46,7 +46,7 @@ public record Loss(Reason reason, LockName name, FencingToken token, String deta
     /**
      * Returns this loss as {@code key=value} fields for a message.
      *
-     * @return such as {@code name=orders/42 token=43008 reason=PAUSED detail=...}
+     * @return the fields, such as {@code name=orders/42 token=43008 reason=PAUSED detail=...}
      */
     public String explain() {
         return "name=" + name.value() + " token=" + token + " reason=" + reason

@@ -12,8 +12,8 @@ import java.util.List;
 public interface MergeBatch<O, R> {
 
     /**
-     * Returns the hold on the merge point's lock. Its token is for the guard of the resource. Locker releases it when
-     * the turn ends; a release by the worker does nothing, and a change of mode is refused.
+     * Returns the hold on the merge point's lock. Pass its token to the guard of the resource. Locker releases the hold
+     * when the worker's turn ends; a release by the worker does nothing, and a change of mode is refused.
      *
      * @return the hold
      */
@@ -22,7 +22,7 @@ public interface MergeBatch<O, R> {
     /**
      * Returns the operations, roughly in order of arrival.
      *
-     * @return at least one
+     * @return the operations; never empty
      */
     List<MergedOperation<O, R>> operations();
 

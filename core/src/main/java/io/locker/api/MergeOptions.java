@@ -61,9 +61,9 @@ public final class MergeOptions<O, R> {
      * Sets the maximum length of a result. A lower limit lets a process send more operations together, because 60,000
      * characters are reserved for the results of each group that it sends.
      *
-     * @param characters 1 to {@value #MAX_TEXT}; the default is 500
+     * @param characters the maximum length, from 1 to {@value #MAX_TEXT}; the default is 500
      * @return a modified copy
-     * @throws IllegalArgumentException if it is out of range
+     * @throws IllegalArgumentException if the limit is out of range
      */
     public MergeOptions<O, R> longestResult(int characters) {
         return with(new Bounds(check("longestResult", characters, MAX_TEXT), bounds.largestBatch, bounds.mostWaiting));
@@ -72,9 +72,9 @@ public final class MergeOptions<O, R> {
     /**
      * Sets the maximum number of operations in a batch. Further operations go into later batches.
      *
-     * @param operations 1 to 100,000; the default is 1,000
+     * @param operations the maximum number of operations, from 1 to 100,000; the default is 1,000
      * @return a modified copy
-     * @throws IllegalArgumentException if it is out of range
+     * @throws IllegalArgumentException if the limit is out of range
      */
     public MergeOptions<O, R> largestBatch(int operations) {
         return with(new Bounds(bounds.longestResult, check("largestBatch", operations, 100_000), bounds.mostWaiting));
@@ -84,9 +84,9 @@ public final class MergeOptions<O, R> {
      * Sets the maximum number of waiting operations per client. Further operations fail at once with a
      * {@link LimitReachedException}, so that a slow worker cannot exhaust the memory.
      *
-     * @param operations 1 to 1,000,000; the default is 10,000
+     * @param operations the maximum number of operations, from 1 to 1,000,000; the default is 10,000
      * @return a modified copy
-     * @throws IllegalArgumentException if it is out of range
+     * @throws IllegalArgumentException if the limit is out of range
      */
     public MergeOptions<O, R> mostWaiting(int operations) {
         return with(new Bounds(bounds.longestResult, bounds.largestBatch, check("mostWaiting", operations, 1_000_000)));

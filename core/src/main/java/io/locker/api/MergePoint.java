@@ -49,15 +49,16 @@ public interface MergePoint<O, R> {
      * @param operation the operation to apply
      * @return the result of the operation
      * @throws InterruptedException if interrupted while waiting. The operation is abandoned; unless it was still in
-     *     this process, it may have been applied, or may be later
-     * @throws OperationFailedException if the worker refused the operation or threw for it alone; it is not applied
+     *     this process, it may have been applied, or may be applied later
+     * @throws OperationFailedException if the worker refused the operation or threw an exception while applying it
+     *     alone; the operation was not applied
      * @throws LimitReachedException if the operation is too long or too many operations are waiting; nothing was
      *     changed, and in the latter case a retry may succeed later
-     * @throws BackendUnavailableException if the backend was never reached or refuses the client, or the client was
-     *     closed; nothing was changed, a retry is safe
-     * @throws OutcomeUnknownException if the client was closed or refused while the operation waited in the backend.
-     *     The operation may have been applied, or may be later; a new submission is another operation. Also if the
-     *     worker does not know whether it has applied its batch
+     * @throws BackendUnavailableException if the backend was never reached or rejects the client, or the client was
+     *     closed; nothing was changed, and a retry is safe
+     * @throws OutcomeUnknownException if the client was closed or was rejected by the backend while the operation
+     *     waited there, or if the worker cannot tell whether it applied its batch. The operation may have been applied,
+     *     or may be applied later; submitting it again creates a separate operation
      * @throws IllegalStateException if called by the worker of this merge point, which would wait for itself
      */
     R submit(O operation) throws InterruptedException;
@@ -72,11 +73,12 @@ public interface MergePoint<O, R> {
      * @throws InterruptedException as for {@link #submit(Object)}
      * @throws LockTimeoutException if the timeout elapsed before the operation had left this process; nothing was
      *     changed
-     * @throws OutcomeUnknownException if the timeout elapsed after that. The operation may have been applied, or may be
-     *     later. To keep waiting for the outcome instead, use {@link #submitAsync}
+     * @throws OutcomeUnknownException if the timeout elapsed after the operation had left this process. The operation
+     *     may have been applied, or may be applied later. To keep waiting for the outcome instead, use
+     *     {@link #submitAsync}
      * @throws LockException as for {@link #submit(Object)}
      * @throws OperationFailedException as for {@link #submit(Object)}
-     * @throws IllegalArgumentException if the time is out of range
+     * @throws IllegalArgumentException if the maximum wait is out of range
      */
     R submit(O operation, Duration longest) throws InterruptedException;
 
@@ -85,15 +87,15 @@ public interface MergePoint<O, R> {
      * it has already left this process.
      *
      * @param operation the operation to apply
-     * @return a future of the result, which completes exceptionally with what {@link #submit(Object)} would throw. Its
-     *     stages run on the client's callback thread
-     * @throws LimitReachedException at once, if the operation is too long or too many operations are waiting in this
-     *     client
+     * @return a future of the result, which completes exceptionally with the exception that {@link #submit(Object)}
+     *     would throw. Its stages run on the client's callback thread
+     * @throws LimitReachedException if the operation is too long or too many operations are waiting in this client;
+     *     thrown directly, not through the future
      */
     CompletableFuture<R> submitAsync(O operation);
 
     /**
-     * Applies batches of operations. A worker must change all or nothing: if it throws, no operation of the batch
+     * Applies batches of operations. A worker must apply a batch atomically: if it throws, no operation of the batch
      * counts as applied. The operations of a failed batch are then retried one by one, so that an operation that always
      * fails affects only its own caller.
      *
@@ -106,10 +108,11 @@ public interface MergePoint<O, R> {
         /**
          * Applies a batch, and settles each of its operations.
          *
-         * @param batch the operations, and the hold whose token goes to the guard
+         * @param batch the operations, and the hold whose token the worker passes to the guard
          * @throws OutcomeUnknownException if it is not known whether anything was changed, as when a commit got no
          *     response. All callers of the batch receive this outcome, and the batch is not retried
-         * @throws Exception if the batch fails for any other reason, in which case nothing must have been changed
+         * @throws Exception if the batch fails for any other reason, in which case the worker must leave the resource
+         *     unchanged
          */
         void apply(MergeBatch<O, R> batch) throws Exception;
     }

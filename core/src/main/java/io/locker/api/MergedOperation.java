@@ -21,7 +21,7 @@ public interface MergedOperation<O, R> {
 
     /**
      * Returns the lowest operation number of the same client whose outcome may still be needed at this merge point. A
-     * resource may forget operations with lower numbers: they have been answered, and are not to be applied again.
+     * resource may forget operations with lower numbers: they have been answered, and must not be applied again.
      *
      * @return the number, which is not greater than that of any operation still awaited
      */
@@ -38,8 +38,8 @@ public interface MergedOperation<O, R> {
      * Sets the result that the caller receives.
      *
      * @param result the result
-     * @throws LimitReachedException if its text is longer than {@link MergeOptions#longestResult} allows. The worker
-     *     must let this exception propagate, and undo its changes
+     * @throws LimitReachedException if the encoded result is longer than {@link MergeOptions#longestResult} allows. The
+     *     worker must let this exception propagate, and undo its changes
      */
     void settle(R result);
 
@@ -54,8 +54,8 @@ public interface MergedOperation<O, R> {
     /**
      * Returns the outcome as text, for the resource to store with the id in the same transaction as the work.
      *
-     * @return the outcome, to be given to {@link #settleAgain}
-     * @throws IllegalStateException if it is not settled yet
+     * @return the outcome, to be passed to {@link #settleAgain}
+     * @throws IllegalStateException if the operation has not been settled yet
      */
     String outcome();
 

@@ -20,8 +20,8 @@ public interface MultiHold extends AutoCloseable {
      * Returns the token for one of the names.
      *
      * @param name one of the names
-     * @return its token
-     * @throws IllegalArgumentException if the name is not one of these locks
+     * @return the token of that lock's hold
+     * @throws IllegalArgumentException if none of these locks has the name
      */
     FencingToken token(String name);
 
@@ -35,8 +35,8 @@ public interface MultiHold extends AutoCloseable {
     /**
      * Throws if any hold is no longer valid.
      *
-     * @throws LockLostException if one was lost
-     * @throws IllegalStateException if one was released
+     * @throws LockLostException if any hold was lost
+     * @throws IllegalStateException if any hold was released
      */
     void check();
 
@@ -58,7 +58,8 @@ public interface MultiHold extends AutoCloseable {
     /**
      * Releases all holds without waiting for the responses, like {@link Hold#releaseAsync()}.
      *
-     * @return a future of what {@link #release()} would return; completes exceptionally with what that would throw
+     * @return a future of the result of {@link #release()}; completes exceptionally with the exception that
+     *     {@code release} would throw
      */
     CompletableFuture<Release> releaseAsync();
 

@@ -54,7 +54,7 @@ public interface MultiLock {
      * Acquires all locks, or returns an empty result if the timeout elapses first. The caller waits in the queue.
      *
      * @param timeout the maximum wait, at most ten years; zero or less to try once
-     * @return the hold, or empty if it was not granted in time
+     * @return the holds, or empty if the locks were not granted in time
      * @throws InterruptedException if interrupted while waiting; nothing is held
      * @throws LockException if the backend failed or refused the request; nothing is held
      */

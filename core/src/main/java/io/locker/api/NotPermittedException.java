@@ -13,7 +13,7 @@ public final class NotPermittedException extends LockException {
     /**
      * Creates the exception.
      *
-     * @param message a constant sentence, followed by {@code key=value} fields
+     * @param message the detail message: a fixed sentence, followed by {@code key=value} fields
      * @param cause the error from the backend, or null
      */
     public NotPermittedException(String message, @Nullable Throwable cause) {

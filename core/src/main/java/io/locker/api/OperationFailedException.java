@@ -6,8 +6,8 @@ import java.util.Objects;
  * Thrown when an operation submitted to a {@link MergePoint}, or the computation of a {@link SingleFlight}, fails: the
  * worker rejected it, or threw while applying it alone. The lock did not fail, so this is not a {@link LockException}.
  *
- * <p>No part of the operation was applied, provided that the worker changes all or nothing. Submitting it again is then
- * safe, and is useful if the cause is transient.
+ * <p>No part of the operation was applied, provided that the worker applies each batch atomically. Submitting it again
+ * is then safe, and is useful if the cause is transient.
  */
 public final class OperationFailedException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -12,7 +12,7 @@ public final class OutcomeUnknownException extends LockException {
     /**
      * Creates the exception.
      *
-     * @param message a constant sentence, followed by {@code key=value} fields
+     * @param message the detail message: a fixed sentence, followed by {@code key=value} fields
      * @param cause the error from the driver, or null
      */
     public OutcomeUnknownException(String message, @Nullable Throwable cause) {

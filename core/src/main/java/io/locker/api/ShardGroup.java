@@ -29,7 +29,7 @@ public interface ShardGroup {
      *
      * @param member the name that others see: 1 to 150 characters, not blank, without control characters; need not be
      *     unique
-     * @param listener starts and stops the work on each shard
+     * @param listener the listener that starts and stops the work on each shard
      * @return the member, to be closed before the client
      * @throws IllegalArgumentException if the name is invalid
      * @throws IllegalStateException if the client is closed

@@ -23,8 +23,8 @@ public interface ShardMember extends AutoCloseable {
 
     /**
      * Leaves the group and hands over all shards. Waits until the listener has stopped each shard or has exceeded its
-     * time limit, and then for the releases, for at most the request timeout. Does not wait if the listener calls it.
-     * Never throws; a second call only waits.
+     * time limit, and then for the releases, for at most the request timeout. Does not wait if called from the
+     * listener. Never throws; a second call only waits.
      */
     @Override
     void close();

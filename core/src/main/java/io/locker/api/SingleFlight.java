@@ -25,8 +25,8 @@ import java.util.concurrent.CompletionException;
  *   <li><b>Time</b>: a caller whose timeout elapses stops waiting, and the others continue. A computation is
  *       interrupted when it exceeds its {@linkplain WorkerOptions#withMaxRunTime time limit} or loses its hold.
  *   <li><b>Size</b>: the text of a result has at most {@value MergeOptions#MAX_TEXT} characters. If it is longer, all
- *       callers get an {@link OperationFailedException} that says so. Store a large result where all callers can read
- *       it, and return its location.
+ *       callers get an {@link OperationFailedException} that reports this. Store a large result where all callers can
+ *       read it, and return its location.
  * </ul>
  *
  * <p>Creating a single flight is cheap and does no I/O. The computation runs under the exclusive hold of the lock of
@@ -48,16 +48,16 @@ public interface SingleFlight<T> {
     /**
      * Returns the result of the computation in progress, or starts one. Waits without a time limit.
      *
-     * @param computation what to run if no computation is in progress
+     * @param computation the computation to run if no computation is in progress
      * @return the result
      * @throws InterruptedException if interrupted while waiting; a computation that has started continues for the other
      *     callers
      * @throws OperationFailedException if the computation failed, here or in another process
-     * @throws BackendUnavailableException if the backend was never reached or refuses the client, or the client was
-     *     closed; nothing was computed, a retry is safe
-     * @throws OutcomeUnknownException if the client was closed or refused while its claim waited. Something may have
-     *     been computed; a retry is safe if the computation may run twice
-     * @throws LimitReachedException if too many processes wait; a retry may succeed later
+     * @throws BackendUnavailableException if the backend was never reached or rejects the client, or the client was
+     *     closed; nothing was computed, and a retry is safe
+     * @throws OutcomeUnknownException if the client was closed or was rejected by the backend while its claim was
+     *     waiting. The computation may have run; a retry is safe if the computation may run twice
+     * @throws LimitReachedException if too many processes are waiting; a retry may succeed later
      * @throws DeadlockException if the caller is a computation or worker that this computation waits for
      * @throws IllegalStateException if called by the computation of this single flight, which would wait for itself
      */
@@ -66,7 +66,7 @@ public interface SingleFlight<T> {
     /**
      * Returns the result of the computation in progress, or starts one. Waits for a limited time.
      *
-     * @param computation what to run if no computation is in progress
+     * @param computation the computation to run if no computation is in progress
      * @param longest the maximum wait; at least 1 ms
      * @return the result
      * @throws InterruptedException as for {@link #get(Callable)}
@@ -74,15 +74,15 @@ public interface SingleFlight<T> {
      *     other callers
      * @throws LockException as for {@link #get(Callable)}
      * @throws OperationFailedException as for {@link #get(Callable)}
-     * @throws IllegalArgumentException if the time is out of range
+     * @throws IllegalArgumentException if the maximum wait is out of range
      */
     T get(Callable<? extends T> computation, Duration longest) throws InterruptedException;
 
     /**
-     * Returns a future of the result of {@link #get(Callable)}, without blocking. Locker's flights use no thread while
-     * they wait; the default implementation blocks a thread of the common pool.
+     * Returns a future of the result of {@link #get(Callable)}, without blocking. Locker's own single flights use no
+     * thread while they wait; the default implementation blocks a thread of the common pool.
      *
-     * @param computation what to run if no computation is in progress
+     * @param computation the computation to run if no computation is in progress
      * @return a future of the result, or of the exception that {@code get} would throw. Its stages run on the client's
      *     callback thread. Cancelling it ends only this caller's wait
      */
@@ -91,10 +91,10 @@ public interface SingleFlight<T> {
     }
 
     /**
-     * Returns a future of the result of {@link #get(Callable, Duration)}, without blocking. Locker's flights use no
-     * thread while they wait; the default implementation blocks a thread of the common pool.
+     * Returns a future of the result of {@link #get(Callable, Duration)}, without blocking. Locker's own single flights
+     * use no thread while they wait; the default implementation blocks a thread of the common pool.
      *
-     * @param computation what to run if no computation is in progress
+     * @param computation the computation to run if no computation is in progress
      * @param longest the maximum wait; at least 1 ms
      * @return a future of the result, or of the exception that {@code get} would throw. Its stages run on the client's
      *     callback thread. Cancelling it ends only this caller's wait

@@ -20,7 +20,7 @@ public interface TextCodec<T> {
      * Encodes a value as text.
      *
      * @param value the value
-     * @return its text
+     * @return the encoded value
      */
     String encode(T value);
 
@@ -28,7 +28,7 @@ public interface TextCodec<T> {
      * Decodes a text that {@link #encode} produced.
      *
      * @param text the text
-     * @return an equal value
+     * @return a value equal to the one that was encoded
      * @throws RuntimeException if the text is malformed
      */
     T decode(String text);
@@ -36,8 +36,8 @@ public interface TextCodec<T> {
     /**
      * Creates a codec from two functions, such as {@code of(String::valueOf, Long::valueOf)}.
      *
-     * @param encode converts a value to text
-     * @param decode converts the text back to a value
+     * @param encode the function that converts a value to text
+     * @param decode the function that converts the text back to a value
      * @param <T> the type of the values
      * @return the codec
      */

@@ -49,8 +49,8 @@ public interface Ticket extends AutoCloseable {
      * @return the hold
      * @throws InterruptedException if interrupted while waiting; the ticket stays in the queue
      * @throws LockException as for {@link #onTurn()}
-     * @throws IllegalStateException if it would wait on the client's callback thread; the ticket stays in the queue
-     * @throws java.util.concurrent.CancellationException if the ticket was cancelled or closed before
+     * @throws IllegalStateException if the call would block the client's callback thread; the ticket stays in the queue
+     * @throws java.util.concurrent.CancellationException if the ticket was already cancelled or closed
      */
     Hold await() throws InterruptedException;
 

@@ -14,7 +14,7 @@ public record Waiting(Duration interval) {
     /**
      * Validates the interval.
      *
-     * @param interval zero, or at least one millisecond, and at most ten years
+     * @param interval the pause between two polls, from one millisecond to ten years; zero to wait in the queue
      */
     public Waiting {
         interval = Objects.requireNonNull(interval, "interval").isZero()

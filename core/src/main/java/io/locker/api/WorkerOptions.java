@@ -8,17 +8,18 @@ import java.util.concurrent.Executor;
 /**
  * Options for running the workers of merge points and the computations of single flights. Immutable.
  *
- * @param maxConcurrency how many names the client works on at a time; further names wait without a thread
+ * @param maxConcurrency the maximum number of lock names for which the client runs work concurrently; work for other
+ *     names waits without occupying a thread
  * @param maxRunTime how long one batch or computation may run; empty for no limit
- * @param executor where batches and computations run; empty for the client's own threads
+ * @param executor the executor that runs batches and computations; empty for the client's own threads
  */
 public record WorkerOptions(int maxConcurrency, Optional<Duration> maxRunTime, Optional<Executor> executor) {
 
     /**
      * Validates the components.
      *
-     * @param maxConcurrency at least 1
-     * @param maxRunTime from 1 ms to ten years, or empty
+     * @param maxConcurrency the maximum number of lock names, at least 1
+     * @param maxRunTime the time limit, from 1 ms to ten years, or empty
      * @param executor an executor, or empty
      */
     public WorkerOptions {
@@ -45,7 +46,7 @@ public record WorkerOptions(int maxConcurrency, Optional<Duration> maxRunTime, O
      * Sets the maximum number of lock names for which the client runs work concurrently. Work that a running worker
      * submits may exceed the limit, so that nested calls do not starve.
      *
-     * @param maxConcurrency at least 1
+     * @param maxConcurrency the maximum number of lock names, at least 1
      * @return a modified copy
      */
     public WorkerOptions withMaxConcurrency(int maxConcurrency) {
@@ -57,7 +58,7 @@ public record WorkerOptions(int maxConcurrency, Optional<Duration> maxRunTime, O
      * client abandons it and releases the lock. The callers of a computation then get an
      * {@link OperationFailedException}, and those of a batch an {@link OutcomeUnknownException}.
      *
-     * @param maxRunTime from 1 ms to ten years, on the client's clock
+     * @param maxRunTime the time limit, from 1 ms to ten years, on the client's clock
      * @return a modified copy
      */
     public WorkerOptions withMaxRunTime(Duration maxRunTime) {
@@ -70,7 +71,7 @@ public record WorkerOptions(int maxConcurrency, Optional<Duration> maxRunTime, O
      * own computation, so the executor can propagate that thread's context. All other tasks are submitted by a thread
      * without context. Callers get a {@link LimitReachedException} if the executor rejects their task.
      *
-     * @param executor such as one that starts virtual threads; the client never shuts it down
+     * @param executor the executor, such as one that starts virtual threads; the client never shuts it down
      * @return a modified copy
      */
     public WorkerOptions withExecutor(Executor executor) {

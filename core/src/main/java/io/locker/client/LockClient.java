@@ -238,7 +238,7 @@ public final class LockClient implements AutoCloseable {
      * Returns a semaphore. No I/O.
      *
      * @param name its name
-     * @param limit how many permits there are
+     * @param limit the total number of permits
      * @return the semaphore
      */
     public DistributedSemaphore semaphore(LockName name, int limit) {
@@ -248,7 +248,7 @@ public final class LockClient implements AutoCloseable {
     /**
      * Returns a multi-lock. No I/O.
      *
-     * @param names at least one
+     * @param names the names of the locks; at least one
      * @return the multi-lock
      */
     public MultiLock all(List<LockName> names) {
@@ -260,7 +260,7 @@ public final class LockClient implements AutoCloseable {
     /**
      * Returns an election. No I/O.
      *
-     * @param name its name, which is that of its lock
+     * @param name the name of the election and of its lock
      * @return the election
      */
     public Election election(LockName name) {

@@ -7,14 +7,14 @@ import java.time.Duration;
 /**
  * The settings of one client.
  *
- * @param lease the lease of holds that set none
+ * @param lease the lease of holds that do not specify one
  * @param requestTimeout the maximum time for one request
  * @param holder the name of the client, as shown to others
  * @param time the clock and the timers
  * @param keepsLocks whether the client keeps locks that it takes repeatedly
- * @param unrenewedLease the lease of holds without renewal that set none
+ * @param unrenewedLease the lease of holds without renewal that do not specify one
  * @param workers how workers and computations run
- * @param maxClaims how many acquires may wait or hold at a time on a store
+ * @param maxClaims the maximum number of claims, waiting or granted, that the client may have on a store
  */
 public record ClientSettings(
         Duration lease,

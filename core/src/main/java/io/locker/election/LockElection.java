@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An election on one lock. The leader holds the lock in update mode, under the name of the candidate as its purpose;
- * the other candidates wait in the queue. Update mode excludes as exclusive mode does, but each candidate has a claim
- * of its own: threads of one process would share an exclusive one, and nobody could see which of them leads.
+ * the other candidates wait in the queue. Update mode excludes other candidates as exclusive mode would, but gives each
+ * candidate its own claim. Threads of one process would share an exclusive claim, so other clients could not tell which
+ * of them leads.
  */
 public final class LockElection implements Election {
     private final DistributedLock lock;

@@ -75,7 +75,7 @@ public final class CertificateExaminer {
      * Examines the servers and the files. A certificate that cannot be read is reported as not checked.
      *
      * @param servers the servers of the address
-     * @param preamble what precedes the handshake
+     * @param preamble the exchange that precedes the handshake
      */
     public void examine(List<HostPort> servers, Preamble preamble) {
         servers.forEach(server -> examineServer(server, preamble));

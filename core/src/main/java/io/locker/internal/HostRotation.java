@@ -40,7 +40,9 @@ public final class HostRotation<H> {
 
     /** Why an attempt failed, from the least to the most useful explanation of a round in which all attempts failed. */
     public enum Failure {
-        /** The host cannot serve this client, for example because it is a replica. Another host should. */
+        /**
+         * The host cannot serve this client, for example because it is a replica. The client should try another host.
+         */
         UNSUITABLE,
         /** The host did not accept the connection, closed it, or did not respond in time. */
         UNREACHABLE,

@@ -48,7 +48,8 @@ public final class RevisionCatchUp {
     /**
      * Records the store's revision in a linearizable response.
      *
-     * @param highestBefore what {@link #highest} returned before the request was sent, as responses can overtake
+     * @param highestBefore the result of {@link #highest} before the request was sent; needed because responses can
+     *     arrive out of order
      * @param revision the revision in the response
      */
     public void observe(long highestBefore, long revision) {

@@ -16,12 +16,12 @@ import java.util.function.Supplier;
 public interface WorkClaimSender {
 
     /**
-     * Claims a lock exclusively. Sends the claim on this thread; what becomes of it comes later.
+     * Claims a lock exclusively. Sends the claim on this thread; its outcome is reported asynchronously.
      *
      * @param name the lock
      * @param work the work, not empty
-     * @param purpose what others are shown as the reason for the claim
-     * @param announced whether the holder must learn of it at once, and not with its next request
+     * @param purpose the purpose of the claim, as shown to other clients
+     * @param announced whether the holder must be notified at once, instead of finding the claim with its next request
      * @return the claim
      */
     WorkClaim claim(LockName name, String work, String purpose, boolean announced);
@@ -41,7 +41,7 @@ public interface WorkClaimSender {
     TimeSource time();
 
     /**
-     * Returns the clock by which the client's threads wait for each other. It goes on where {@link #time} stands still.
+     * Returns the clock by which the client's threads wait for each other. It advances even if {@link #time} does not.
      *
      * @return the clock
      */
@@ -53,7 +53,7 @@ public interface WorkClaimSender {
      * Waits for a future on a worker's thread, without a time limit. Merging waits only here, in {@link #await} and on
      * the two clocks, so that a simulation can decide when each thread runs.
      *
-     * @param future what to wait for
+     * @param future the future to wait for
      * @param <T> the type of its result
      * @return the result
      */
@@ -121,12 +121,12 @@ public interface WorkClaimSender {
      * Waits for a future on a caller's thread. Logs a warning if a hold of this process blocks the caller for a long
      * time.
      *
-     * @param answer what to wait for
+     * @param answer the future to wait for
      * @param seen supplies the last known state of the lock
-     * @param <T> the type of the answer
-     * @return the answer
+     * @param <T> the type of the result
+     * @return the result of the future
      * @throws InterruptedException if the thread is interrupted
-     * @throws ExecutionException if the answer is a failure
+     * @throws ExecutionException if the future completed exceptionally
      */
     <T> T await(CompletableFuture<T> answer, Supplier<LockInfo> seen) throws InterruptedException, ExecutionException;
 
@@ -202,7 +202,7 @@ public interface WorkClaimSender {
          * Returns the work of the waiting claims, as far as it is known without a long wait.
          *
          * @return the work by claim, in queue order
-         * @throws io.locker.api.LockException if it cannot be read
+         * @throws io.locker.api.LockException if the waiting claims cannot be read
          */
         Map<String, String> waiting();
 

@@ -1,4 +1,7 @@
-/** Merging: what many submit on one name is gathered, claimed for, and applied by whoever has the turn. */
+/**
+ * Merging: the operations that callers submit under one name are collected, sent with claims, and applied by the
+ * current holder of the lock.
+ */
 @NullMarked
 package io.locker.merging;
 

@@ -11,14 +11,14 @@ public sealed interface BackendResponse {
     /**
      * The response to {@link BackendRequest.Read} and {@link BackendRequest.Post}.
      *
-     * @param record the record as it is now
+     * @param record the current record
      */
     record CurrentRecord(LockRecord record) implements BackendResponse {}
 
     /**
      * The response to {@link BackendRequest.Write}.
      *
-     * @param result whether it was written, and the record as it is now
+     * @param result whether the document was written, and the current record
      */
     record Written(SwapResult result) implements BackendResponse {}
 

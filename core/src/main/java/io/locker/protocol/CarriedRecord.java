@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record that a wake-up carries. If its swap came after the client's last response, it is as good as the late
- * response to a read: it contains every request that the client has had a response to.
+ * The record that a wake-up carries. If its swap came after the client's last response, it is equivalent to a delayed
+ * response to a read: it contains every request for which the client has received a response.
  *
  * @param record the record that the swap left
  * @param hasInbox whether the record includes the inbox

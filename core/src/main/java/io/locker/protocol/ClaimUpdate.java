@@ -24,7 +24,7 @@ public sealed interface ClaimUpdate {
      * Returns whether a reply means that the backend did not execute the operation and changed nothing.
      *
      * @param reply the backend's reply
-     * @return whether it refused, or the lock is not free
+     * @return true if the backend refused the operation, or the lock is not free
      */
     static boolean isRefusal(Reply reply) {
         return reply instanceof Reply.Busy
@@ -62,7 +62,7 @@ public sealed interface ClaimUpdate {
      *
      * @param id the claim
      * @param grant the grant, with its token
-     * @param number the number that the claim drew; 0 if that is not known for certain
+     * @param number the claim's queue number; 0 if that is not known for certain
      * @param lock further details of the lock
      */
     record Granted(ClaimId id, Grant grant, long number, LockDetails lock) implements ClaimUpdate {}
@@ -71,9 +71,9 @@ public sealed interface ClaimUpdate {
      * The claim has a place in the queue.
      *
      * @param id the claim
-     * @param number the number drawn, which is settled for a {@linkplain LockOperation.WaitMode#TICKET ticket}; 0 if it
-     *     waits behind another claim of this process
-     * @param position how many claims are in front
+     * @param number the claim's queue number, which is final for a {@linkplain LockOperation.WaitMode#TICKET ticket}; 0
+     *     if it waits behind another claim of this process
+     * @param position the number of claims ahead of this one
      */
     record Queued(ClaimId id, long number, int position) implements ClaimUpdate {}
 
@@ -81,7 +81,7 @@ public sealed interface ClaimUpdate {
      * The lock is not available in the requested mode.
      *
      * @param id the claim, which is gone if it was an acquire
-     * @param mayBeKept whether a kept grant may be all that is in the way of an acquire
+     * @param mayBeKept whether a kept grant may be the only obstacle to an acquire
      */
     record Busy(ClaimId id, boolean mayBeKept) implements ClaimUpdate {}
 
@@ -109,7 +109,7 @@ public sealed interface ClaimUpdate {
      * The store or the session failed.
      *
      * @param id the claim, which is gone if it was an acquire
-     * @param why what happened, and whether anything may have been changed
+     * @param why the exception, which indicates whether anything may have been changed
      */
     record Failed(ClaimId id, LockException why) implements ClaimUpdate {}
 
@@ -117,7 +117,7 @@ public sealed interface ClaimUpdate {
      * The hold is released.
      *
      * @param id the claim
-     * @param found whether it was held until now
+     * @param found whether the claim held the lock until now
      */
     record Released(ClaimId id, boolean found) implements ClaimUpdate {}
 
@@ -149,8 +149,8 @@ public sealed interface ClaimUpdate {
      * The store no longer has the hold.
      *
      * @param id the claim
-     * @param reason why
-     * @param detail what is known beyond the reason
+     * @param reason why the hold was lost
+     * @param detail further information about the loss
      */
     record Lost(ClaimId id, Loss.Reason reason, String detail) implements ClaimUpdate {
         /** The start of the detail if an operator has broken the lock. */
@@ -182,7 +182,7 @@ public sealed interface ClaimUpdate {
      * A value was attached, results were delivered, or the holds were broken.
      *
      * @param id the operation
-     * @param heldBack whether results were not handed over, because others may wait too; or whether a break found no
+     * @param heldBack true if the results were withheld because other claims may be waiting, or if a break found no
      *     grant with its token
      */
     record Done(ClaimId id, boolean heldBack) implements ClaimUpdate {

@@ -33,7 +33,8 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
      * @param dead the sessions known to be dead, whose claims are omitted from {@code coming}
      * @param limits the limits of one lock
      * @return the decoded record
-     * @throws io.locker.statemachine.UnreadableDataException if it was written by something else, or by a later version
+     * @throws io.locker.statemachine.UnreadableDataException if the record was written by another program, or by a
+     *     later version of Locker
      */
     public static DecodedRecord of(LockName name, LockRecord record, Set<String> dead, StateMachineLimits limits) {
         LockState written = record.document() == null

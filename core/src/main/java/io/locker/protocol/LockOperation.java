@@ -103,7 +103,7 @@ public sealed interface LockOperation {
          * Creates an operation that waits for the given mode.
          *
          * @param id the claim
-         * @param mode the mode to have
+         * @param mode the requested mode
          */
         public Convert(ClaimId id, LockMode mode) {
             this(id, mode, WaitMode.QUEUE);
@@ -125,8 +125,8 @@ public sealed interface LockOperation {
      *
      * @param id the claim that holds the lock
      * @param results the result of each claim's work
-     * @param unlessOthersWait whether to hand over nothing if another claim may wait with work. Only a store can make
-     *     sure that none does. {@link ClaimUpdate.Done#heldBack} tells what happened
+     * @param unlessOthersWait whether to withhold the results if another claim may be waiting with work. Only a store
+     *     can ensure that none is. {@link ClaimUpdate.Done#heldBack} reports whether they were withheld
      */
     record Settle(ClaimId id, Map<ClaimId, String> results, boolean unlessOthersWait) implements LockOperation {
         /**
@@ -134,7 +134,7 @@ public sealed interface LockOperation {
          *
          * @param id the claim that holds the lock
          * @param results the result of each claim's work
-         * @param unlessOthersWait as above
+         * @param unlessOthersWait whether to withhold the results if another claim may be waiting with work
          */
         public Settle {
             results = Collections.unmodifiableSortedMap(new TreeMap<>(results));

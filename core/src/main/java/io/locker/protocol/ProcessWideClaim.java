@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * One claim of this process in the backend, and the local queue of callers that will receive the lock under that claim.
  *
  * <p>The backend knows the claim by its id for as long as it lasts. Inside the process it belongs to an owner, and
- * passes to the next in its queue with a token greater by one. A subclass adds what only one kind of backend has to
- * know.
+ * passes to the next in its queue with a token greater by one. A subclass adds the state that is specific to one kind
+ * of backend.
  */
 public abstract class ProcessWideClaim {
     /** The state of a claim. */

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The life of one session, as a state machine without threads, clocks or I/O: it is opened, kept alive by heartbeats,
  * and closed or lost.
  *
- * <p>The deadline is counted from the moment at which the request that earned it was first sent, less a margin for
- * clocks that run at different speeds. Past it the session is given up for good, whatever answers come later: the store
- * may have given its locks to others.
+ * <p>The deadline is counted from the moment at which the last confirmed request was first sent, less a margin for
+ * clocks that run at different speeds. After the deadline the session is permanently lost, regardless of later
+ * responses, because the store may have granted its locks to other clients.
  *
  * <p>A heartbeat is due every twelfth of the lease. The session therefore survives an outage of five sixths of the
  * lease, with time left to reconnect.
@@ -67,7 +67,7 @@ public final class SessionLifecycle {
     /**
      * Creates a session that the backend has not recorded yet.
      *
-     * @param session what to record; an id never used before
+     * @param session the session to record, with an id never used before
      * @param requestTimeout the maximum time for one request
      * @param now the time
      */
@@ -114,7 +114,7 @@ public final class SessionLifecycle {
     /**
      * Returns why the session was lost.
      *
-     * @return the reason; without meaning unless lost
+     * @return the reason; undefined unless the session is lost
      */
     public Loss.Reason lostBy() {
         return lostBy;
@@ -123,7 +123,7 @@ public final class SessionLifecycle {
     /**
      * Returns the time before which the backend cannot have granted the session's locks to other clients.
      *
-     * @return the time; in the past unless alive
+     * @return the time; in the past unless the session is alive
      */
     public long deadline() {
         return deadline;
@@ -133,7 +133,7 @@ public final class SessionLifecycle {
      * Checks the deadline, and returns the next request to send.
      *
      * @param now the time
-     * @return what to send; null if an answer is awaited or it is too early
+     * @return the request; null if a response is pending or no request is due yet
      */
     public @Nullable BackendRequest next(long now) {
         checkDeadline(now);
@@ -199,7 +199,7 @@ public final class SessionLifecycle {
     /**
      * Handles the response to the request that {@link #next} returned.
      *
-     * @param response the answer
+     * @param response the response
      * @param now the time
      */
     public void answer(BackendResponse response, long now) {

@@ -1,4 +1,6 @@
-/** The store protocol: what one process asks a store for, as state machines without threads, clocks or I/O. */
+/**
+ * The store protocol: the requests that one process sends to a store, as state machines without threads, clocks or I/O.
+ */
 @NullMarked
 package io.locker.protocol;
 

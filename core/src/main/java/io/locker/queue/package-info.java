@@ -1,4 +1,4 @@
-/** A queue that knows where each stands in it; not about locks. */
+/** A general-purpose queue that tracks the position of each waiter. It does not depend on locks. */
 @NullMarked
 package io.locker.queue;
 

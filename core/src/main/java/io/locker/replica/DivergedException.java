@@ -10,7 +10,7 @@ public final class DivergedException extends RuntimeException {
     /**
      * Creates the exception.
      *
-     * @param message what differs, with both values
+     * @param message a description of the difference, with both values
      */
     public DivergedException(String message) {
         super(message);

@@ -10,8 +10,8 @@ import java.util.Optional;
  * @param writer the participant
  * @param number the participant's sequence number; an entry that is appended again keeps its commands and has a greater
  *     number
- * @param commands what is to be applied, in order
- * @param mark whether a snapshot is to be taken here
+ * @param commands the commands to apply, in order
+ * @param mark whether a snapshot is to be taken at this entry
  * @param digest the digest of the table at an earlier mark
  */
 public record LogEntry(String writer, long number, List<Command> commands, boolean mark, Optional<Digest> digest) {
@@ -20,8 +20,8 @@ public record LogEntry(String writer, long number, List<Command> commands, boole
      *
      * @param writer the participant
      * @param number the participant's sequence number
-     * @param commands what is to be applied
-     * @param mark whether a snapshot is to be taken here
+     * @param commands the commands to apply
+     * @param mark whether a snapshot is to be taken at this entry
      * @param digest the digest of the table at an earlier mark
      */
     public LogEntry {

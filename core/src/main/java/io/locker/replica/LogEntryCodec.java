@@ -60,7 +60,7 @@ public final class LogEntryCodec {
      *
      * @param writer the participant
      * @param number the participant's sequence number
-     * @return the line, without its end
+     * @return the line, without a line terminator
      */
     public static String head(String writer, long number) {
         return LineCodec.line(
@@ -71,7 +71,7 @@ public final class LogEntryCodec {
      * Encodes one command.
      *
      * @param command the command
-     * @return the line that {@link #encode} would write for it, without its end
+     * @return the line that {@link #encode} would write for it, without a line terminator
      */
     public static String line(Command command) {
         return LineCodec.line(out -> command.dispatch(new CommandEncoder(out)));
@@ -82,7 +82,8 @@ public final class LogEntryCodec {
      *
      * @param text its text
      * @return the entry
-     * @throws UnreadableDataException if a later version wrote it, or something else; says which
+     * @throws UnreadableDataException if the text was written by a later version of Locker or by another program; the
+     *     message indicates which
      */
     public static LogEntry decode(String text) {
         String[] lines = text.split("\n", -1);

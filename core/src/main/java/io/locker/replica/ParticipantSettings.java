@@ -6,11 +6,11 @@ import io.locker.statemachine.StateMachineLimits;
 /**
  * The settings of a participant. Times are in nanoseconds.
  *
- * @param writer names the participant in its entries; an id never used before
- * @param limits how much the table may take; equal for all participants
- * @param snapshotEvery how many entries lie between two snapshots; a long one counts as several
+ * @param writer the id of the participant in its entries; never used before
+ * @param limits the limits of the lock table; the same for all participants
+ * @param snapshotEvery the number of entries between two snapshots; a long entry counts as several
  * @param slot how long the next participant in rank waits for another to append an expiry, a tick or a mark
- * @param pace how requests are sent
+ * @param pace the limits on batching, retries and hand-overs
  */
 public record ParticipantSettings(
         String writer, StateMachineLimits limits, int snapshotEvery, long slot, RequestPacing pace) {
@@ -20,17 +20,17 @@ public record ParticipantSettings(
     /**
      * The limits on batching, retries and hand-overs.
      *
-     * @param commands how many commands go into one entry at most
-     * @param characters after how many characters of commands an entry is full
+     * @param commands the maximum number of commands in one entry
+     * @param characters the total length of commands, in characters, at which an entry is full
      * @param maxFailures how many consecutive failures an acquire tolerates before it has a place in the queue
-     * @param handOvers how far a process hands a lock on inside itself while others wait
+     * @param handOvers the limits on hand-overs within a process while other processes are waiting
      */
     public record RequestPacing(int commands, int characters, int maxFailures, HandOverLimits handOvers) {}
 
     /**
      * Returns the default settings.
      *
-     * @param writer names the participant
+     * @param writer the id of the participant
      * @return the settings
      */
     public static ParticipantSettings of(String writer) {
@@ -45,7 +45,7 @@ public record ParticipantSettings(
     /**
      * Returns a copy with the given snapshot interval.
      *
-     * @param entries how many entries lie between two snapshots
+     * @param entries the number of entries between two snapshots
      * @return the settings
      */
     public ParticipantSettings withSnapshotEvery(int entries) {

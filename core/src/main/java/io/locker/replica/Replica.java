@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One participant's copy of the lock table, which applies log entries in order, and creates and verifies snapshots.
  *
- * <p>Whatever it decides follows from the entries alone, so all participants decide the same: which marks are void,
- * where tokens are raised, what the digest is. A table that differs from what others say it should be throws
- * {@link DivergedException}.
+ * <p>Its decisions depend only on the entries, so all participants agree on which marks are ignored, where tokens are
+ * raised, and what the digest is. A replica throws {@link DivergedException} if its digest differs from one that
+ * another participant has reported.
  */
 public final class Replica {
     private static final String MAGIC = "locker-snapshot";
@@ -44,9 +44,9 @@ public final class Replica {
     /**
      * The result of applying an entry.
      *
-     * @param entry the entry as it was read
+     * @param entry the decoded entry
      * @param replies the reply to each command
-     * @param events all that happened, in order; also what fell due by the time of the entry
+     * @param events the resulting events in order, including those that were due by the time of the entry
      */
     public record AppliedEntry(LogEntry entry, List<Reply> replies, List<Event> events) {}
 
@@ -72,7 +72,7 @@ public final class Replica {
      * @param settings the participant's settings
      * @param snapshot the snapshot
      * @return a replica that continues after the snapshot's index
-     * @throws UnreadableDataException if it is damaged, or a later version wrote it
+     * @throws UnreadableDataException if the snapshot is corrupt, or was written by a later version of Locker
      * @throws DivergedException if the restored table does not match the snapshot's digest
      */
     public static Replica of(ParticipantSettings settings, Snapshot snapshot) {
@@ -102,7 +102,7 @@ public final class Replica {
      *
      * @param snapshot the snapshot
      * @param entry the entry that the log has at its index
-     * @return false if it was taken at another entry, which the log has lost
+     * @return false if the snapshot was taken at a different entry, which the log has lost
      */
     public static boolean wasTakenAt(Snapshot snapshot, Entry entry) {
         String head = MAGIC + ' ' + VERSION + ' ' + entry.epoch() + ' ' + Long.toHexString(hash(entry.text())) + ' ';
@@ -142,7 +142,7 @@ public final class Replica {
      * Returns whether the given entry is the last applied one.
      *
      * @param entry an entry with the index of the last one
-     * @return whether it is the same; false if the log has another one there now
+     * @return true if it is the same entry; false if the log now has a different entry at that index
      */
     public boolean isLast(Entry entry) {
         return entry.index() == index && entry.epoch() == epoch && hash(entry.text()) == lastText;
@@ -169,10 +169,11 @@ public final class Replica {
     /**
      * Applies the next entry.
      *
-     * @param entry an entry behind all that were applied
-     * @return what came of it
-     * @throws UnreadableDataException if a later version wrote the entry, or something else; nothing was applied
-     * @throws DivergedException if the entry says that others have another table
+     * @param entry an entry that follows all applied entries
+     * @return the decoded entry, with its replies and events
+     * @throws UnreadableDataException if the entry was written by a later version of Locker or by another program;
+     *     nothing was applied
+     * @throws DivergedException if the digest in the entry differs from this replica's digest at the same mark
      */
     public AppliedEntry apply(Entry entry) {
         LogEntry read = LogEntryCodec.decode(entry.text());

@@ -52,7 +52,7 @@ public final class SessionExpiryTracker {
      * Records that a session was active, opened or ended.
      *
      * @param id the session
-     * @param table the table as it is after that
+     * @param table the table after the change
      * @param now the time
      */
     public void sign(String id, LockTable table, long now) {
@@ -79,7 +79,7 @@ public final class SessionExpiryTracker {
      *
      * @param session the session
      * @param now the time
-     * @return whether it was; false if it is not watched
+     * @return true if the session has been silent that long; false otherwise, or if it is not tracked
      */
     public boolean isSilent(SessionView session, long now) {
         Long since = silentSince.get(session.session());
@@ -91,9 +91,9 @@ public final class SessionExpiryTracker {
      *
      * @param table the table
      * @param now the time
-     * @param rankDelay how much longer to wait, by rank
+     * @param rankDelay the additional delay for this participant's rank
      * @param again the delay before a command is repeated
-     * @return commands that end them
+     * @return the commands that end those sessions
      */
     public List<Command> overdue(LockTable table, long now, long rankDelay, long again) {
         List<Command> over = new ArrayList<>();

@@ -1,6 +1,6 @@
 /**
- * A replica of the table of locks: what a log's entries and snapshots mean, and when a session has expired. Without
- * threads, clocks or I/O.
+ * A replica of the table of locks: it interprets a log's entries and snapshots, and decides when a session has expired.
+ * It uses no threads, clocks or I/O.
  */
 @NullMarked
 package io.locker.replica;

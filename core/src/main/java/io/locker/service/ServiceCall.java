@@ -12,7 +12,7 @@ public sealed interface ServiceCall {
     /**
      * Returns the id of this call.
      *
-     * @return a number, greater than that of every call before on the same connection
+     * @return a number, greater than that of every earlier call on the same connection
      */
     long id();
 
@@ -24,8 +24,8 @@ public sealed interface ServiceCall {
      *
      * @param id the id of the call
      * @param command the command
-     * @param mayDefer for a {@link Command.Release}: the service may send {@link ServiceMessage.ReleaseAccepted} at
-     *     once, and take its time with the answer
+     * @param mayDefer for a {@link Command.Release}, whether the service may send
+     *     {@link ServiceMessage.ReleaseAccepted} at once and defer the response
      */
     record ExecuteCommand(long id, Command command, boolean mayDefer) implements ServiceCall {
 
@@ -53,7 +53,7 @@ public sealed interface ServiceCall {
      * A call that inspects a lock.
      *
      * @param id the id of the call
-     * @param name its name
+     * @param name the name of the lock
      */
     record InspectLock(long id, LockName name) implements ServiceCall {}
 

@@ -8,8 +8,8 @@ import java.util.List;
  * The client's interface to a service that runs the lock state machine itself. The client sends commands, and receives
  * replies and the events of its sessions.
  *
- * <p>A session belongs to no connection. When a connection has ended, a client opens another, says which sessions are
- * its own ({@link ServiceCall.ResumeSession}), and sends what was not answered again, with the same numbers.
+ * <p>A session is not tied to a connection. When a connection ends, the client opens another, resumes its sessions
+ * ({@link ServiceCall.ResumeSession}), and resends its unanswered requests with the same numbers.
  */
 public interface ServiceConnector extends ServiceBackend {
 
@@ -18,12 +18,12 @@ public interface ServiceConnector extends ServiceBackend {
      *
      * @param listener receives the messages, but not before this method returns
      * @return the connection
-     * @throws BackendUnavailableException if no node could be reached that serves; nothing was changed, and a retry is
-     *     safe
+     * @throws BackendUnavailableException if no node that can serve requests could be reached; nothing was changed, and
+     *     a retry is safe
      */
     ServiceConnection connect(ServiceListener listener);
 
-    /** A connection to the service. What is sent on it arrives in order and once, or the connection ends. */
+    /** A connection to the service. Everything sent on it arrives in order and exactly once, or the connection ends. */
     interface ServiceConnection extends AutoCloseable {
 
         /**
@@ -54,7 +54,7 @@ public interface ServiceConnector extends ServiceBackend {
         /**
          * Called when the connection has ended. Calls without a response may have been executed, or may still be.
          *
-         * @param why what happened
+         * @param why the reason why the connection ended
          */
         void ended(BackendUnavailableException why);
     }

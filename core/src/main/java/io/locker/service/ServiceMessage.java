@@ -37,7 +37,7 @@ public sealed interface ServiceMessage {
      * The response that confirms that a session's events now use this connection.
      *
      * @param id the id of the call
-     * @param alive false if there is no such session (any more)
+     * @param alive false if there is no such session, or it has ended
      * @param standings the status of each of its claims, in each of its locks
      */
     record SessionResumed(long id, boolean alive, List<ClaimStatus> standings) implements Response {
@@ -57,9 +57,9 @@ public sealed interface ServiceMessage {
      * The response with the current state of a lock.
      *
      * @param id the id of the call
-     * @param document the lock as {@link io.locker.statemachine.LockDocumentCodec} writes it, with the first of those
-     *     who wait; empty if it is idle
-     * @param waiting how many wait in all
+     * @param document the lock as {@link io.locker.statemachine.LockDocumentCodec} writes it, with the waiters at the
+     *     front of the queue; empty if the lock is idle
+     * @param waiting the total number of waiters
      * @param now the time of the service in microseconds
      */
     record LockInspected(long id, String document, int waiting, long now) implements Response {}
@@ -102,7 +102,7 @@ public sealed interface ServiceMessage {
     /**
      * An event of a session that uses this connection, ordered after all earlier messages.
      *
-     * @param event what happened
+     * @param event the event
      * @param lock the details of the lock for a grant; null for other events
      */
     record SessionEvent(Event event, @Nullable LockDetails lock) implements ServiceMessage {}
@@ -112,8 +112,8 @@ public sealed interface ServiceMessage {
      *
      * @param lock the lock
      * @param claim the claim
-     * @param reply how it stands there: Granted, Queued, Broken, Settled
-     * @param surroundings what else there is to know about the lock of a grant; null otherwise
+     * @param reply the status of the claim on that lock: Granted, Queued, Broken or Settled
+     * @param surroundings the details of the lock if the claim is granted; otherwise null
      */
     record ClaimStatus(
             LockName lock,
@@ -124,10 +124,10 @@ public sealed interface ServiceMessage {
     /**
      * Further details of a lock that was granted.
      *
-     * @param waiting how many wait behind the grant
-     * @param drawn the number that the latest claim drew
-     * @param attached the value that is attached; null if none is
-     * @param now the time of the backend in microseconds; 0 if it has none
+     * @param waiting the number of waiters behind the grant
+     * @param drawn the queue number of the latest claim
+     * @param attached the attached value; null if there is none
+     * @param now the time of the backend in microseconds; 0 if the backend has no clock
      */
     record LockDetails(int waiting, long drawn, @Nullable LockAttachment attached, long now) {
 
@@ -138,7 +138,7 @@ public sealed interface ServiceMessage {
          * Returns the details of a lock.
          *
          * @param lock the lock
-         * @param now the time of the backend in microseconds; 0 if it has none
+         * @param now the time of the backend in microseconds; 0 if the backend has no clock
          * @return the details
          */
         public static LockDetails of(LockView lock, long now) {

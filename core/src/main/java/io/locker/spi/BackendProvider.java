@@ -43,11 +43,11 @@ public interface BackendProvider {
 
     /**
      * Examines a backend's server and its settings, for {@code locker doctor}. Blocks for at most the request timeout
-     * per request, and creates nothing that stays. A check that the server refuses must be reported as not checked. By
+     * per request, and creates nothing persistent. A check that the server refuses must be reported as not checked. By
      * default, this method reports nothing.
      *
      * @param request the address and the settings
-     * @param checkup receives the results, and keeps those that precede an exception
+     * @param checkup the checkup that receives the results; results recorded before an exception are kept
      * @throws IllegalArgumentException as for {@link #open}
      * @throws io.locker.api.LockException if the backend cannot be reached or refuses the user; a retry is safe
      */
@@ -59,7 +59,7 @@ public interface BackendProvider {
      * @param uri the address of the backend
      * @param requestTimeout how long one call may take
      * @param time the clock and the timers to use
-     * @param password the supplier to ask for each new connection; null if the address has the password, or none is
+     * @param password the supplier to call for each new connection; null if the address has the password, or none is
      *     needed
      */
     record OpenRequest(

@@ -47,10 +47,10 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
     }
 
     /**
-     * Parses an address. White space and quotation marks around it are left out, and so is {@code jdbc:} before
+     * Parses an address. White space and quotation marks around it are ignored, and so is {@code jdbc:} before
      * {@code mysql://} or {@code mariadb://}.
      *
-     * @param given such as {@code file:/var/lib/app/locks} or {@code memory:}
+     * @param given the address, such as {@code file:/var/lib/app/locks} or {@code memory:}
      * @return the parsed address
      * @throws IllegalArgumentException if the scheme is missing; if a parameter has no name, is repeated or has an
      *     invalid escape; or if the address contains a comment, a line break, an unmatched quotation mark or a variable
@@ -155,7 +155,7 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
     /**
      * Rejects unknown parameters, so that a typo does not go unnoticed.
      *
-     * @param known the names that the backend reads
+     * @param known the names of the parameters that the backend supports
      * @throws IllegalArgumentException if there is any other parameter; the message names it and the known ones
      */
     public void allowOnly(Set<String> known) {
@@ -173,8 +173,9 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
      * Returns the fields of an error message about an unknown parameter.
      *
      * @param parameter the name of the parameter
-     * @param known the names that the backend reads
-     * @return the name unless it may be a piece of a password, the known names, and the nearest of them
+     * @param known the names of the parameters that the backend supports
+     * @return fields with the parameter's name (hidden if it may be part of a password), the known names, and the
+     *     closest match, if any
      */
     public String describeUnknown(String parameter, Set<String> known) {
         Objects.requireNonNull(parameter, "parameter");
@@ -189,7 +190,7 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
      * Returns a parameter as a {@linkplain DurationParser duration}.
      *
      * @param parameter the name of the parameter
-     * @param defaultUnit the unit of a number that has none
+     * @param defaultUnit the unit to assume for a number without one
      * @param min the minimum value
      * @param max the maximum value
      * @return the duration; empty if the parameter is absent

@@ -66,7 +66,7 @@ public record Capabilities(Set<Capability> can, Duration lookAgain, int maxDocum
      * Returns whether the backend has a capability.
      *
      * @param capability the capability to test
-     * @return whether this backend has it
+     * @return true if the backend has the capability
      */
     public boolean has(Capability capability) {
         return can.contains(Objects.requireNonNull(capability, "capability"));

@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The results of {@linkplain BackendProvider#examine examining} a backend, which {@code locker doctor} prints. It
- * judges versions, clocks and certificates itself, so that the same limits apply to all backends.
+ * The results of {@linkplain BackendProvider#examine examining} a backend, which {@code locker doctor} prints. This
+ * class evaluates versions, clocks and certificates itself, so that the same limits apply to all backends.
  *
  * <p>A detail is one sentence, followed by {@code key=value} fields. No text may contain a password. This class is not
  * thread-safe.
@@ -42,23 +42,23 @@ public final class Checkup {
     }
 
     /**
-     * The result of one check. A check can have several, such as one for each certificate.
+     * The result of one check. A check can have several results, such as one for each certificate.
      *
-     * @param check what was looked at
+     * @param check the check
      * @param status the outcome
-     * @param detail what was seen, or why nothing could be seen
+     * @param detail a description of what the check observed, or of why it could not be run
      * @param weakens the guarantee that a finding weakens; empty for other outcomes
-     * @param fix what an operator can do about a finding; empty for other outcomes
+     * @param fix the action that an operator can take to resolve a finding; empty for other outcomes
      */
     public record Result(Check check, Status status, String detail, Optional<Guarantee> weakens, String fix) {
         /**
          * Validates the components.
          *
-         * @param check what was looked at
+         * @param check the check
          * @param status the outcome
-         * @param detail what was seen
+         * @param detail a description of what the check observed
          * @param weakens the weakened guarantee
-         * @param fix what an operator can do
+         * @param fix the action that an operator can take
          */
         public Result {
             Objects.requireNonNull(check, "check");
@@ -82,7 +82,7 @@ public final class Checkup {
      * Records that a check found no problem.
      *
      * @param check the check
-     * @param detail what was seen
+     * @param detail a description of what the check observed
      */
     public void sound(Check check, String detail) {
         results.add(new Result(check, Status.SOUND, detail, Optional.empty(), ""));
@@ -92,9 +92,9 @@ public final class Checkup {
      * Records a finding.
      *
      * @param check the check
-     * @param detail what is wrong
-     * @param weakens the guarantee that it weakens
-     * @param fix what an operator can do
+     * @param detail a description of the problem
+     * @param weakens the guarantee that the finding weakens
+     * @param fix the action that an operator can take
      */
     public void finding(Check check, String detail, Guarantee weakens, String fix) {
         Objects.requireNonNull(weakens, "weakens");
@@ -115,7 +115,7 @@ public final class Checkup {
      * Checks the version of a server.
      *
      * @param product the name of the server, such as {@code PostgreSQL}
-     * @param version a text that starts with its version, such as {@code 15.4 (Debian)}
+     * @param version a string that starts with the server's version, such as {@code 15.4 (Debian)}
      * @param minimum the oldest version on which the backend works, such as {@code 11}; empty if none is known
      */
     public void version(String product, String version, String minimum) {
@@ -147,8 +147,9 @@ public final class Checkup {
      * Compares the clock of a server with the local clock. Only the difference that the request's duration cannot
      * explain counts, so a slow request causes no finding.
      *
-     * @param serverTime asks the server for its time; called once, and its exceptions pass through
-     * @param weakens the guarantee that rests on the server's clock
+     * @param serverTime the function that queries the server's time; it is called once, and its exceptions propagate to
+     *     the caller
+     * @param weakens the guarantee that depends on the server's clock
      */
     public void clock(Supplier<Instant> serverTime, Guarantee weakens) {
         Objects.requireNonNull(serverTime, "serverTime");
@@ -175,8 +176,8 @@ public final class Checkup {
     /**
      * Checks the validity period of a certificate chain, which ends at the earliest expiry of its certificates.
      *
-     * @param source a field that says where the chain is, such as {@code server=host:6379}
-     * @param chain at least one certificate
+     * @param source a field that identifies the source of the chain, such as {@code server=host:6379}
+     * @param chain the certificate chain; must not be empty
      * @throws java.util.NoSuchElementException if the chain is empty
      */
     public void certificates(String source, List<X509Certificate> chain) {

@@ -32,7 +32,8 @@ public final class DocumentCache {
     /**
      * Creates an empty cache.
      *
-     * @param digest computes the same digest of a run of bytes as the store does, in lower-case hexadecimal digits
+     * @param digest the function that computes the same digest of a byte sequence as the store does, in lower-case
+     *     hexadecimal digits
      * @param shortest the minimum length of a document to cache, in characters
      */
     public DocumentCache(Function<byte[], String> digest, int shortest) {
@@ -44,7 +45,7 @@ public final class DocumentCache {
      * Returns the cached document that the next request for a lock can refer to.
      *
      * @param name the lock
-     * @return the document; null if none is kept
+     * @return the document; null if none is cached
      */
     public @Nullable KnownDocument get(LockName name) {
         guard.lock();
@@ -75,7 +76,8 @@ public final class DocumentCache {
      * @param name the lock
      * @param known the document that the response refers to; null if the response contains the whole document
      * @param answer the store's response
-     * @param readWhole reads the record, on this thread, if the response is not sufficient
+     * @param readWhole the function that reads the whole record; called on this thread if the response is not
+     *     sufficient
      * @return the record
      * @throws OutcomeUnknownException if that read fails; the post must not be repeated
      */

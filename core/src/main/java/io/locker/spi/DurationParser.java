@@ -26,10 +26,10 @@ public final class DurationParser {
      * {@code s}, {@code m} or {@code min}, {@code h} and {@code d}, or their English names. They are in lower case,
      * because {@code M} is a month in other programs.
      *
-     * @param text such as {@code 10}, {@code 1m30s}, {@code 1.5h}, {@code 500 ms} or {@code PT10S}
-     * @param defaultUnit the unit of a number that has none
+     * @param text the text to parse, such as {@code 10}, {@code 1m30s}, {@code 1.5h}, {@code 500 ms} or {@code PT10S}
+     * @param defaultUnit the unit to assume for a number without one
      * @return the duration, rounded down to nanoseconds; empty if the text is not a duration, is negative, has more
-     *     than 64 characters, or means more milliseconds than a {@code long} holds
+     *     than 64 characters, or exceeds {@link Long#MAX_VALUE} milliseconds
      */
     public static Optional<Duration> parse(String text, TimeUnit defaultUnit) {
         String stripped = Objects.requireNonNull(text, "text").strip();

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * {@code [address]:port}. The host is not resolved.
  *
  * @param host a host name or IP address, without brackets
- * @param port from 1 to 65535
+ * @param port the port, from 1 to 65535
  */
 public record HostPort(String host, int port) {
     /** Matches any name that a resolver might accept, except for characters that are special in an address. */
@@ -22,7 +22,7 @@ public record HostPort(String host, int port) {
      * Validates the components.
      *
      * @param host a host name or IP address, without brackets
-     * @param port from 1 to 65535
+     * @param port the port, from 1 to 65535
      * @throws IllegalArgumentException if the port is out of range, or the host contains invalid characters
      */
     public HostPort {

@@ -40,7 +40,7 @@ public final class KnownDocument {
     }
 
     /**
-     * A new document, expressed as an edit of the known one. A store that has another version refuses the swap.
+     * A new document, expressed as an edit of the known one. A store that has a different version refuses the swap.
      *
      * @param head the text before the run
      * @param offset the offset of the run in the known document
@@ -85,7 +85,8 @@ public final class KnownDocument {
      * Expresses the document of a swap as an edit of this one.
      *
      * @param swap the swap
-     * @return the splice; null if the swap expects another revision, or its queue does not begin in this one
+     * @return the splice; null if the swap expects a different revision, or the first waiter of its document is not in
+     *     this document
      */
     public @Nullable Splice spliceFor(Swap swap) {
         String next = swap.document();

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of the data that a store keeps for one lock.
  *
- * @param revision the revision of the write that made the document; 0 if and only if there is no document. Revisions
- *     are below 2<sup>53</sup> and a later write of the same lock, even after it was removed and created again, has a
- *     greater one
+ * @param revision the revision of the write that produced the document; 0 if and only if there is no document.
+ *     Revisions are below 2<sup>53</sup> and a later write of the same lock, even after it was removed and created
+ *     again, has a greater one
  * @param writtenAt the store's time of that write, in microseconds; 0 if there is no document or the store has no clock
  * @param document the encoded lock, or null if there is none
- * @param inbox requests that arrived and are not in the document yet, in the order of their arrival
+ * @param inbox the posted requests that the document does not include yet, in order of arrival
  * @param now the store's time of this response, in microseconds; 0 if it has no clock
  */
 public record LockRecord(
@@ -20,10 +20,10 @@ public record LockRecord(
     /**
      * Validates the components.
      *
-     * @param revision the revision of the write that made the document
+     * @param revision the revision of the write that produced the document
      * @param writtenAt the store's time of that write, in microseconds
      * @param document the encoded lock, or null if there is none
-     * @param inbox requests that arrived and are not in the document yet, in the order of their arrival
+     * @param inbox the posted requests that the document does not include yet, in order of arrival
      * @param now the store's time of this response, in microseconds
      */
     public LockRecord {
@@ -40,7 +40,7 @@ public record LockRecord(
     /**
      * Returns whether the store has no data for this lock.
      *
-     * @return whether there is neither a document nor a request
+     * @return true if there is no document and the inbox is empty
      */
     public boolean isEmpty() {
         return document == null && inbox.isEmpty();
@@ -50,7 +50,7 @@ public record LockRecord(
      * One request in the inbox.
      *
      * @param id the store's own handle, with which a swap identifies the request as taken; unique among the requests of
-     *     one lock, and never used for another request of it while a client may still name it
+     *     one lock, and never reused for that lock while a client may still refer to it
      * @param request the encoded request
      */
     public record InboxEntry(String id, String request) {}

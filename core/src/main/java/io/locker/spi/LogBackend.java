@@ -21,20 +21,22 @@ public non-sealed interface LogBackend extends Backend {
      * Appends an entry, and returns when it is as durable as this log can make it.
      *
      * @param entry the entry, as text
-     * @return its index; greater than that of every entry appended before
-     * @throws BackendUnavailableException if it was not appended; a retry is safe
-     * @throws OutcomeUnknownException if it may have been appended, or may be later; a retry may append it twice
+     * @return the index of the entry, which is greater than that of every earlier entry
+     * @throws BackendUnavailableException if the entry was not appended; a retry is safe
+     * @throws OutcomeUnknownException if the entry may have been appended, or may be appended later; a retry may append
+     *     it twice
      */
     long append(String entry);
 
     /**
      * Delivers all existing and future entries in order, starting at an index.
      *
-     * @param from the first index to deliver; a discarded index is refused, and a future one is awaited
-     * @param follower receives the entries; called by one thread at a time
+     * @param from the first index to deliver; the log refuses an index that it has discarded, and waits for one that
+     *     does not exist yet
+     * @param follower the follower that receives the entries; called by one thread at a time
      * @return a subscription; closing it ends the delivery
-     * @throws BackendUnavailableException if the log cannot be read, or no longer has that index (the message says
-     *     which it has)
+     * @throws BackendUnavailableException if the log cannot be read, or no longer has that index (the message reports
+     *     which indexes are available)
      */
     Subscription follow(long from, Follower follower);
 
@@ -43,13 +45,13 @@ public non-sealed interface LogBackend extends Backend {
      * newest one is ignored.
      *
      * @param snapshot the state after the entries up to its index
-     * @throws BackendUnavailableException if it was not saved; a retry is safe
-     * @throws OutcomeUnknownException if it may have been saved; a retry is safe
+     * @throws BackendUnavailableException if the snapshot was not saved; a retry is safe
+     * @throws OutcomeUnknownException if the snapshot may have been saved; a retry is safe
      */
     void save(Snapshot snapshot);
 
     /**
-     * Returns the newest snapshot of whose entries the log has lost none.
+     * Returns the newest snapshot that does not include any entry that the log has lost.
      *
      * @return the snapshot; empty if none was saved since the log was created
      * @throws BackendUnavailableException if the backend did not respond
@@ -68,7 +70,8 @@ public non-sealed interface LogBackend extends Backend {
     }
 
     /**
-     * Returns when this log was made, by the log's own clock. Differs when a log of the same name is made anew.
+     * Returns the creation time of this log, by the log's own clock. The time changes if the log is recreated under the
+     * same name.
      *
      * @return the time in microseconds
      * @throws BackendUnavailableException if the backend did not respond
@@ -102,8 +105,8 @@ public non-sealed interface LogBackend extends Backend {
      *
      * @param index the position, starting at 1
      * @param time when the log accepted it, in microseconds of the log's clock; 0 if it has no clock. May go backwards
-     * @param epoch a number that rises where the log may have lost entries that it had accepted, and never falls; equal
-     *     for all readers of the entry. 0 if the log cannot tell
+     * @param epoch a number that increases wherever the log may have lost accepted entries, and never decreases; the
+     *     same for all readers of the entry. 0 if the log cannot tell
      * @param text the appended text
      */
     record Entry(long index, long time, long epoch, String text) {}
@@ -131,7 +134,7 @@ public non-sealed interface LogBackend extends Backend {
          * lost entries that were delivered. The follower should subscribe again from its last entry, and verify that
          * the entry is unchanged.
          *
-         * @param why the reason
+         * @param why the reason why the delivery ended
          */
         void ended(BackendUnavailableException why);
     }

@@ -19,11 +19,12 @@ public final class NearestName {
 
     /**
      * Returns the field of an error message that suggests a name. Case, dashes and underscores do not count as typos.
-     * An added {@code cert}, {@code file} or {@code path} counts as one.
+     * An added {@code cert}, {@code file} or {@code path} counts as one typo.
      *
-     * @param typed the name that is not known
-     * @param known the names that exist
-     * @return a space and {@code nearest=NAME}; empty if no name is within two typos, or one for a short name
+     * @param typed the unknown name
+     * @param known the valid names
+     * @return a space and {@code nearest=NAME}; empty if no name is within two typos (one typo if the given name is
+     *     short)
      */
     public static String hint(String typed, Collection<String> known) {
         String word = normalize(Objects.requireNonNull(typed, "typed"));

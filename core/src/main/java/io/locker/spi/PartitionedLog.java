@@ -14,10 +14,10 @@ import java.util.zip.CRC32;
 public non-sealed interface PartitionedLog extends Backend {
 
     /**
-     * Returns the logs. Constant, without I/O. Their number and order are the same for all clients and never change; if
-     * they could change, the implementation must refuse to open changed logs.
+     * Returns the logs. The result never changes. No I/O. Their number and order are the same for all clients and never
+     * change; if they could change, the implementation must refuse to open changed logs.
      *
-     * @return at least one; a log that its user has closed may be closed again
+     * @return the logs, at least one; it is safe to close a log that its user has already closed
      */
     List<LogBackend> partitions();
 
@@ -56,7 +56,7 @@ public non-sealed interface PartitionedLog extends Backend {
     /**
      * Combines logs into one backend.
      *
-     * @param partitions at least one, in the order that is the same for all clients
+     * @param partitions the logs, at least one, in the same order for all clients
      * @return the logs as one backend
      */
     static PartitionedLog of(List<LogBackend> partitions) {

@@ -9,15 +9,15 @@ import java.util.Set;
 /**
  * A backend that keeps one {@linkplain LockRecord record} per lock and changes it by compare-and-set.
  *
- * <p>{@link #post} and {@link #compareAndSet} of one lock are ordered against each other by the backend: a request
- * posted before a swap is either in the record that the swap leaves behind, or was named as taken by it. A posted
- * request is therefore never lost between the two.
+ * <p>The backend serializes the calls of {@link #post} and {@link #compareAndSet} for one lock: a request posted before
+ * a swap is either in the record that the swap leaves behind, or is listed by the swap as taken. A posted request is
+ * therefore never lost between the two.
  *
- * <p>Every method blocks for at most the request timeout and may be called from any thread. Where a
- * {@link KnownDocument} does not fit the response, a read with a timeout of its own follows. Two exceptions indicate
- * how a call failed: {@link BackendUnavailableException} when it is certain that nothing was changed, and
- * {@link OutcomeUnknownException} when the change may have been made, or may still be made later. Nothing else is
- * thrown for a fault of the backend.
+ * <p>Every method blocks for at most the request timeout and may be called from any thread. If the record cannot be
+ * reconstructed from the response and a {@link KnownDocument}, the store also reads it, with a separate timeout. Two
+ * exceptions indicate how a call failed: {@link BackendUnavailableException} when it is certain that nothing was
+ * changed, and {@link OutcomeUnknownException} when the change may have been made, or may still be made later. No other
+ * exception is thrown for a backend failure.
  */
 public non-sealed interface StoreBackend extends Backend {
 
@@ -32,7 +32,7 @@ public non-sealed interface StoreBackend extends Backend {
 
     /**
      * Reads the records of several locks for display. They need not be an atomic snapshot, and replicas need not have
-     * confirmed them. Unless a store overrides this method, each lock takes a request with a timeout of its own.
+     * confirmed them. Unless a store overrides this method, each lock takes a separate request with its own timeout.
      *
      * @param names the locks; a few hundred at most
      * @return their records, in the same order
@@ -43,16 +43,16 @@ public non-sealed interface StoreBackend extends Backend {
     }
 
     /**
-     * Appends requests to the inbox of a lock, and wakes sessions. Never conflicts with anything and does not change
-     * the revision.
+     * Appends requests to the inbox of a lock, and wakes sessions. A post never conflicts with another write, and does
+     * not change the revision.
      *
      * @param name the lock, which need not have a document
-     * @param requests encoded requests, appended in this order, all or none; empty only to wake
-     * @param wake the sessions to wake after the requests can be seen
+     * @param requests encoded requests, appended in this order, all or none; empty to only wake the sessions
+     * @param wake the sessions to wake once the requests are visible
      * @return the record with these requests in its inbox, or a later record
      * @throws BackendUnavailableException if nothing was appended; a retry is safe
-     * @throws OutcomeUnknownException if they may have been appended, or may be later; the caller must read the record
-     *     before any other request
+     * @throws OutcomeUnknownException if the requests may have been appended, or may be appended later; the caller must
+     *     read the record before any other request
      */
     LockRecord post(LockName name, List<String> requests, Set<String> wake);
 
@@ -62,10 +62,11 @@ public non-sealed interface StoreBackend extends Backend {
      * or nothing, and durable before it returns.
      *
      * @param swap the write and its condition
-     * @return whether it was written; in both cases the record as it is now, with what is left in the inbox
+     * @return whether the document was written, and in either case the current record, with the requests that remain in
+     *     the inbox
      * @throws BackendUnavailableException if nothing was written; a retry is safe
-     * @throws OutcomeUnknownException if it may have been written, or may be later; the caller must read the record
-     *     before any other request
+     * @throws OutcomeUnknownException if the document may have been written, or may be written later; the caller must
+     *     read the record before any other request
      */
     SwapResult compareAndSet(Swap swap);
 
@@ -78,10 +79,10 @@ public non-sealed interface StoreBackend extends Backend {
      * heartbeat until the claim is gone; {@link UnflushedReleases} keeps track of that.
      *
      * @param release the removal and its condition
-     * @return whether it was removed; in both cases the record as it is now
+     * @return whether the document was removed, and in either case the current record
      * @throws BackendUnavailableException if nothing was removed; a retry is safe
-     * @throws OutcomeUnknownException if it may have been removed, or may be later; the caller must read the record
-     *     before any other request
+     * @throws OutcomeUnknownException if the document may have been removed, or may be removed later; the caller must
+     *     read the record before any other request
      */
     default SwapResult release(UncontendedRelease release) {
         return compareAndSet(release.swap());
@@ -93,7 +94,7 @@ public non-sealed interface StoreBackend extends Backend {
      *
      * @param prefix the prefix of the names; empty for all names
      * @param after the name after which the page starts; empty for the first page
-     * @param limit the maximum number of names; positive. A page with fewer is the last one
+     * @param limit the maximum number of names; positive. A page with fewer names is the last one
      * @return the names of one page
      * @throws BackendUnavailableException if the backend did not respond; a retry is safe
      */
@@ -102,7 +103,7 @@ public non-sealed interface StoreBackend extends Backend {
     /**
      * Returns whether the revisions of all locks come from one counter: a write that starts after another has returned
      * gets a greater revision, whichever locks they concern. A client then detects a restore on any lock; otherwise
-     * only on the locks that it has held recently. Constant, without I/O.
+     * only on the locks that it has held recently. The result never changes. No I/O.
      *
      * @return false unless overridden
      */
@@ -118,7 +119,7 @@ public non-sealed interface StoreBackend extends Backend {
     default void suspend() {}
 
     /**
-     * Returns the sessions of this backend. Constant, without I/O.
+     * Returns the sessions of this backend. The result never changes. No I/O.
      *
      * @return the sessions
      */

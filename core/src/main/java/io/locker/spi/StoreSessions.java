@@ -24,9 +24,9 @@ public interface StoreSessions {
      * Records a new session and begins to deliver its wake-ups.
      *
      * @param session the session to record
-     * @param listener receives the wake-ups until the session is closed
-     * @throws BackendUnavailableException if it was not recorded; a retry is safe
-     * @throws OutcomeUnknownException if it may have been recorded; retry with a different session id
+     * @param listener the listener that receives the wake-ups until the session is closed
+     * @throws BackendUnavailableException if the session was not recorded; a retry is safe
+     * @throws OutcomeUnknownException if the session may have been recorded; retry with a different session id
      */
     void open(NewSession session, WakeListener listener);
 
@@ -60,7 +60,7 @@ public interface StoreSessions {
      * Ends a session at once. Closing a dead session is not an error.
      *
      * @param session the session
-     * @throws BackendUnavailableException if it could not be ended; it expires after its time to live
+     * @throws BackendUnavailableException if the session could not be ended; it expires after its time to live
      */
     void close(String session);
 
@@ -86,8 +86,8 @@ public interface StoreSessions {
     /**
      * A session that is about to begin.
      *
-     * @param id its id, never used before: lower-case letters and digits, at most 32
-     * @param timeToLive how long it lives after its last heartbeat; at least 100 ms
+     * @param id the session id, never used before: at most 32 lower-case letters and digits
+     * @param timeToLive how long the session lives after its last heartbeat; at least 100 ms
      * @param holder the name of the client, for display
      */
     record NewSession(String id, Duration timeToLive, String holder) {}
@@ -114,10 +114,10 @@ public interface StoreSessions {
          * be able to cause this call. The default implementation ignores the record.
          *
          * @param name the lock
-         * @param written the record that the swap left, with the revision and the time of writing that a read shows;
+         * @param written the record that the swap left, with the revision and the write time that a read would return;
          *     {@link LockRecord#now} is the time of the swap
-         * @param hasInbox whether the record has all requests that the swap left in the inbox. If not, it has none, and
-         *     the client reads the record after it has taken the grant
+         * @param hasInbox whether the record includes all requests that the swap left in the inbox. If false, its inbox
+         *     is empty, and the client reads the record after it has taken the grant
          */
         default void wake(LockName name, LockRecord written, boolean hasInbox) {
             wake(name);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param expected the revision that the document must still have; 0 if there must be none
  * @param document the document to write; null to remove it
  * @param taken the inbox entries that the new document contains; they are removed by the same write
- * @param wake the sessions to wake after the write can be seen; dead sessions are skipped
+ * @param wake the sessions to wake once the write is visible; dead sessions are skipped
  */
 public record Swap(LockName name, long expected, @Nullable String document, Taken taken, Set<String> wake) {
 
@@ -26,7 +26,7 @@ public record Swap(LockName name, long expected, @Nullable String document, Take
      * @param expected the revision that the document must still have
      * @param document the document to write
      * @param taken the inbox entries that the new document contains
-     * @param wake the sessions to wake after the write can be seen
+     * @param wake the sessions to wake once the write is visible
      */
     public Swap {
         // Sorted, so that a simulation prints the same trace in every JVM.
@@ -59,7 +59,7 @@ public record Swap(LockName name, long expected, @Nullable String document, Take
          * Returns an instance that removes the given entries and leaves the others.
          *
          * @param ids the ids of the entries
-         * @return what to take
+         * @return an instance that takes the given entries
          */
         public static Taken of(List<String> ids) {
             return new Taken(ids, false);
@@ -69,7 +69,7 @@ public record Swap(LockName name, long expected, @Nullable String document, Take
          * Returns whether a swap may be applied to an inbox.
          *
          * @param inbox the entries in the inbox
-         * @return whether all entries to take are there, and no others if there must be none
+         * @return true if the inbox contains all entries to take and, if {@code all} is set, no others
          */
         public boolean fits(List<InboxEntry> inbox) {
             if (all && inbox.size() != ids.size()) {

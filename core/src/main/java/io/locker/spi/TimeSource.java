@@ -32,7 +32,7 @@ public interface TimeSource {
     /**
      * Schedules a task to run once, no earlier than the given time.
      *
-     * @param atNanos the time on this clock; a past time means at once
+     * @param atNanos the time on this clock; if it has passed, the task is due immediately
      * @param task the task, which runs on a thread of the time source; it must be short, do no I/O and not throw
      * @return a handle that cancels the task if it has not begun; cancelling twice does nothing
      */

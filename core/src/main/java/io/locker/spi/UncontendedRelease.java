@@ -10,7 +10,8 @@ import java.util.Set;
  * @param name the lock
  * @param expected the revision that the document must still have
  * @param session the session of the hold
- * @param marker a text that a document of this lock contains if and only if it has the claim of that hold
+ * @param marker a string that occurs in a document of this lock if and only if the document contains the claim of that
+ *     hold
  */
 public record UncontendedRelease(LockName name, long expected, String session, String marker) {
 

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * The {@linkplain StoreBackend#release releases} of one session that a crash of the store may still undo.
  *
- * <p>A backend adds a release before it sends it. Each heartbeat looks for the claims of all pending releases, in a
+ * <p>A backend adds a release before it sends it. Each heartbeat checks for the claims of all pending releases, in a
  * transaction whose commit waits for the disk. A claim that it does not find is gone permanently. Safe for use by
  * several threads; no method blocks.
  */
@@ -27,7 +27,7 @@ public final class UnflushedReleases {
      * Remembers a release, unless those of about 2,000 other locks are pending.
      *
      * @param release the release that is about to be sent
-     * @return whether it is remembered; if not, the release must wait for the disk
+     * @return true if the release was added; otherwise the backend must wait until the release is on disk
      */
     public boolean add(UncontendedRelease release) {
         boolean fits = latest.size() < MOST_LOCKS || latest.containsKey(release.name());
@@ -49,7 +49,7 @@ public final class UnflushedReleases {
     /**
      * Records the result of a durable heartbeat, and forgets the releases whose claims it did not find.
      *
-     * @param checked what {@link #pending} returned before the heartbeat was sent
+     * @param checked the releases that {@link #pending} returned before the heartbeat was sent
      * @param undone the locks that still have the claim; the backend wakes the session for these
      */
     public void confirm(List<UncontendedRelease> checked, Set<LockName> undone) {

@@ -18,7 +18,8 @@ public final class UserHome {
      * Creates an instance for the given environment.
      *
      * @param environment the environment variables of the process
-     * @param known the user's home directory according to the system; anything but an absolute path if it has none
+     * @param known the user's home directory according to the system; a value that is not an absolute path means that
+     *     the system knows none
      */
     public UserHome(Map<String, String> environment, String known) {
         this.environment = Map.copyOf(environment);
@@ -39,7 +40,7 @@ public final class UserHome {
      * agree, however they were started.
      *
      * @return an absolute path
-     * @throws IllegalArgumentException if neither is known
+     * @throws IllegalArgumentException if neither the system nor {@code HOME} provides an absolute path
      */
     public Path directory() {
         // Java reports "?" for a user that the system does not know, as in a container with an arbitrary user id.
@@ -59,8 +60,8 @@ public final class UserHome {
      * Parses a path that may begin with {@code ~}, {@code $HOME} or <code>${HOME}</code>, alone or before a slash.
      *
      * @param text the path as it is written
-     * @param decode decodes the part of the text that contains file names
-     * @return the path, relative if it was written so
+     * @param decode the function that decodes the part of the text that contains file names
+     * @return the path, which is relative if the text is a relative path
      * @throws java.nio.file.InvalidPathException if the path is not valid on this system
      */
     public Path read(String text, UnaryOperator<String> decode) {

@@ -10,8 +10,8 @@ import java.util.List;
  * @param demand the mode or the permits requested
  * @param origin a description of the requester
  * @param payload work that the lock's holder may do for the claim; empty if there is none
- * @param together the other locks that are to be held at the same time or not at all (only on a log); empty: just this
- *     lock
+ * @param together the other locks that are to be held at the same time or not at all (only on a log); empty for a claim
+ *     on this lock alone
  */
 public record Claim(ClaimId id, Demand demand, ClaimOrigin origin, String payload, List<LockName> together) {
     /**

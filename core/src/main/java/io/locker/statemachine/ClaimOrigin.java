@@ -13,8 +13,9 @@ public record ClaimOrigin(String holder, String purpose, String actor) {
     public static final ClaimOrigin NONE = new ClaimOrigin("", "", "");
 
     /**
-     * How long a claim that does not wait queues behind a kept grant, in milliseconds. Queuing recalls the grant. If it
-     * has not come back by then, it is in use or its keeper is gone, and the lock counts as busy.
+     * How long a claim that does not wait queues behind a kept grant, in milliseconds. Queuing recalls the grant. If
+     * the grant has not been released by then, it is in use or the client that keeps it is gone, and the lock counts as
+     * busy.
      */
     public static final long RECALL_MILLIS = 500;
 

@@ -67,7 +67,7 @@ public sealed interface Command {
          * Ends a session that has missed its heartbeats, unless it has sent one since or the term is over.
          *
          * @param command the command
-         * @return Done; Unknown if there is no session of which this is true
+         * @return Done; Unknown if no session meets these conditions
          */
         R expireSession(ExpireSession command);
 
@@ -107,7 +107,7 @@ public sealed interface Command {
          * Removes a claim, whatever its state.
          *
          * @param command the command
-         * @return what {@link LockState#withdraw} returns; Refused
+         * @return the result of {@link LockState#withdraw}, or Refused
          */
         R withdraw(Withdraw command);
 
@@ -115,7 +115,7 @@ public sealed interface Command {
          * Ends a hold.
          *
          * @param command the command
-         * @return what {@link LockState#release} returns; Refused
+         * @return the result of {@link LockState#release}, or Refused
          */
         R release(Release command);
 
@@ -123,7 +123,7 @@ public sealed interface Command {
          * Ends the hold of one of several locks that are held together. Repeating it has no effect.
          *
          * @param command the command
-         * @return Released, also if the claim holds only others; Unknown if it holds nothing; Refused
+         * @return Released, even if the claim holds only other locks; Unknown if it holds nothing; Refused
          */
         R releaseOne(ReleaseOne command);
 
@@ -131,7 +131,7 @@ public sealed interface Command {
          * Changes the mode of a hold.
          *
          * @param command the command
-         * @return what {@link LockState#convert} or {@link LockState#tryConvert} returns; Deadlock; Refused
+         * @return the result of {@link LockState#convert} or {@link LockState#tryConvert}, or Deadlock or Refused
          */
         R convert(Convert command);
 
@@ -139,7 +139,7 @@ public sealed interface Command {
          * Completes waiting claims whose work a holder has done.
          *
          * @param command the command
-         * @return what {@link LockState#settle} returns; Refused
+         * @return the result of {@link LockState#settle}, or Refused
          */
         R settle(Settle command);
 
@@ -147,7 +147,7 @@ public sealed interface Command {
          * Attaches a value to a lock.
          *
          * @param command the command
-         * @return what {@link LockState#attach} returns; Refused
+         * @return the result of {@link LockState#attach}, or Refused
          */
         R attach(Attach command);
 
@@ -165,8 +165,8 @@ public sealed interface Command {
      *
      * @param session the requesting session
      * @param number the number of the request within the session, greater than that of any request before
-     * @param done the client is done with all requests up to this number: their replies are forgotten, and late copies
-     *     of them are refused
+     * @param done the number up to which the client has finished with its requests: their replies are discarded, and
+     *     late copies of them are refused
      */
     record RequestId(String session, long number, long done) {
         /**
@@ -174,7 +174,7 @@ public sealed interface Command {
          *
          * @param session the requesting session
          * @param number the number of the request
-         * @param done the number up to which the client is done
+         * @param done the number up to which the client has finished with its requests
          * @throws IllegalArgumentException if the session id is invalid, or a number is out of range
          */
         public RequestId {
@@ -201,7 +201,7 @@ public sealed interface Command {
          *
          * @param session the id of the session
          * @param holder the name of the client, for display
-         * @param lease how long it lives
+         * @param lease how long the session lives without a heartbeat
          * @throws IllegalArgumentException if the session id is invalid, or the lease is negative
          */
         public OpenSession {
@@ -292,7 +292,7 @@ public sealed interface Command {
      *
      * @param request the id of the request
      * @param lock the lock
-     * @param claim the claim, with the other locks if it is to have several at once
+     * @param claim the claim, with the other locks if it requests several at once
      * @param mayWait whether to queue if the lock is not available
      */
     record Acquire(RequestId request, LockName lock, Claim claim, boolean mayWait) implements ClientCommand {
@@ -420,7 +420,7 @@ public sealed interface Command {
      * @param request the id of the request
      * @param claim the claim that holds the lock
      * @param text the value; an empty text removes it
-     * @param keep how long it lasts, in microseconds; 0 for as long as the lock has a holder or a waiter
+     * @param keep how long to keep the value, in microseconds; 0 for as long as the lock has a holder or a waiter
      */
     record Attach(RequestId request, ClaimId claim, String text, long keep) implements ClientCommand {
         /**
@@ -429,7 +429,7 @@ public sealed interface Command {
          * @param request the id of the request
          * @param claim the claim
          * @param text the value
-         * @param keep how long it lasts
+         * @param keep how long to keep the value
          * @throws IllegalArgumentException if the time is negative
          */
         public Attach {

@@ -6,7 +6,7 @@ import io.locker.api.LockMode;
  * The part of a lock that a claim requests: a mode, or a number of permits of a semaphore.
  *
  * @param mode the mode; {@link LockMode#SHARED} for permits
- * @param permits how many permits are asked for; 0 for a lock with modes
+ * @param permits the number of permits requested; 0 for a lock with modes
  * @param limit how many permits the semaphore has; 0 for a lock with modes
  */
 public record Demand(LockMode mode, int permits, int limit) {
@@ -18,8 +18,8 @@ public record Demand(LockMode mode, int permits, int limit) {
      * Validates the components.
      *
      * @param mode the mode
-     * @param permits the permits asked for
-     * @param limit the permits there are
+     * @param permits the number of permits requested
+     * @param limit the total number of permits
      * @throws IllegalArgumentException if there are permits without a limit, more permits than the limit, or permits in
      *     a mode other than shared
      */
@@ -61,8 +61,8 @@ public record Demand(LockMode mode, int permits, int limit) {
     /**
      * Returns the demand for permits of a semaphore.
      *
-     * @param permits how many, from 1 to the limit
-     * @param limit how many the semaphore has
+     * @param permits the number of permits, from 1 to the limit
+     * @param limit the total number of permits of the semaphore
      * @return the demand
      * @throws IllegalArgumentException if the number of permits or the limit is out of range
      */

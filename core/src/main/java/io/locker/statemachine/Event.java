@@ -65,7 +65,7 @@ public sealed interface Event {
      *
      * @param lock the lock
      * @param claim the claim that held it
-     * @param note by whom and why
+     * @param note who broke the hold, and why
      */
     record Broken(LockName lock, ClaimId claim, Reply.Broken note) implements ClaimEvent {}
 

@@ -15,7 +15,7 @@ public sealed interface InboxRequest {
     /**
      * Returns the request as one line without a line terminator.
      *
-     * @return what {@link #decode} reads
+     * @return the line, in the format that {@link #decode} reads
      */
     String encode();
 
@@ -95,7 +95,7 @@ public sealed interface InboxRequest {
      *
      * @param text one line
      * @return the request
-     * @throws UnreadableDataException if this version of Locker knows no such request
+     * @throws UnreadableDataException if this version of Locker does not recognize the request
      */
     static InboxRequest decode(String text) {
         try {

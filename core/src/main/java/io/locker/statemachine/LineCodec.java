@@ -19,7 +19,7 @@ public final class LineCodec {
     /**
      * Returns one fact as a line without a line terminator.
      *
-     * @param fact writes it
+     * @param fact the function that writes the fact
      * @return the line
      */
     public static String line(Consumer<Writer> fact) {
@@ -113,7 +113,7 @@ public final class LineCodec {
         /**
          * Writes a number.
          *
-         * @param number not negative
+         * @param number the number; must not be negative
          * @return this
          */
         public Writer number(long number) {
@@ -241,7 +241,7 @@ public final class LineCodec {
         /**
          * Creates a reader for one line.
          *
-         * @param line what a {@link Writer} wrote
+         * @param line a line that a {@link Writer} wrote
          */
         public Reader(String line) {
             this.line = line;

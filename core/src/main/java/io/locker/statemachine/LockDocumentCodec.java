@@ -38,7 +38,7 @@ public final class LockDocumentCodec {
      * Encodes a lock.
      *
      * @param lock the lock
-     * @return the document; equal for equal locks
+     * @return the document; equal locks give equal documents
      */
     public static String encode(LockState lock) {
         return document(lock, lock.queue.size());
@@ -114,7 +114,7 @@ public final class LockDocumentCodec {
      * Decodes a lock.
      *
      * @param name the lock's name
-     * @param document what {@link #encode} wrote
+     * @param document a document that {@link #encode} wrote
      * @param revision the revision of the write that carried the document; grants without a token get its token
      * @param writtenAt the store's time of that write in microseconds
      * @return the lock
@@ -149,7 +149,7 @@ public final class LockDocumentCodec {
     /**
      * Rewrites the claims and ids in a document.
      *
-     * @param document what {@link #encode} or {@link #excerpt} wrote; empty for an idle lock
+     * @param document a document that {@link #encode} or {@link #excerpt} wrote; empty for an idle lock
      * @param claims maps each claim that holds or waits to its replacement
      * @param ids maps the id of any other claim to its replacement
      * @return the rewritten document

@@ -298,7 +298,7 @@ public final class LockState extends LockStateMutations {
      *
      * @param request the request
      * @param context the time, the limits and the event sink of this operation
-     * @return what {@link #acquire}, {@link #withdraw} or {@link #release} returns
+     * @return the result of {@link #acquire}, {@link #withdraw} or {@link #release}
      */
     public Reply applyRequest(InboxRequest request, OperationContext context) {
         if (request instanceof InboxRequest.NewClaim newClaim) {

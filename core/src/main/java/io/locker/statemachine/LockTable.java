@@ -52,7 +52,7 @@ public final class LockTable {
     /**
      * Creates an empty table.
      *
-     * @param createdAt when its log was created, in microseconds: tokens begin above those of a log before it
+     * @param createdAt when its log was created, in microseconds: tokens begin above those of any earlier log
      * @param limits the limits of the table; equal on all replicas
      * @throws IllegalArgumentException if the time is negative or more than 2<sup>52</sup>
      */
@@ -96,7 +96,7 @@ public final class LockTable {
     /**
      * Returns the time of the latest entry.
      *
-     * @return microseconds
+     * @return the time in microseconds
      */
     public long time() {
         return time;
@@ -163,7 +163,7 @@ public final class LockTable {
     /**
      * Returns the time of the next scheduled change.
      *
-     * @return the earliest time in microseconds at which an entry will find something due; 0: never
+     * @return the earliest time in microseconds at which a change is due; 0 if none is scheduled
      */
     public long nextChange() {
         return locks.nextChange();
@@ -195,7 +195,7 @@ public final class LockTable {
      * claim.
      *
      * @param release the command
-     * @return false if in doubt
+     * @return true only if that is certain
      */
     public boolean isUncontended(Command.Release release) {
         Session session = sessions.get(release.request().session());

@@ -155,7 +155,7 @@ public abstract sealed class LockView permits LockStateMutations {
     /**
      * Returns the waiting claims, in queue order.
      *
-     * @return the queue without a hold that waits to become exclusive
+     * @return the queue, excluding any hold that waits to become exclusive
      */
     public final List<Claim> queue() {
         return queue.all().stream().map(Waiter::claim).toList();
@@ -164,7 +164,7 @@ public abstract sealed class LockView permits LockStateMutations {
     /**
      * Returns the claims that wait with work that a holder may do for them.
      *
-     * @return those of the queue that carry work, in order
+     * @return the queued claims that carry work, in order
      */
     public final List<Claim> waitingWork() {
         return queue().stream().filter(Claim::carriesWork).toList();
@@ -173,7 +173,7 @@ public abstract sealed class LockView permits LockStateMutations {
     /**
      * Returns the number of waiters.
      *
-     * @return the length of the queue, and one more for a hold that waits to become exclusive
+     * @return the length of the queue, plus one for a hold that waits to become exclusive
      */
     public final int waiting() {
         return queue.size() + (upgrading == null ? 0 : 1);
@@ -213,7 +213,8 @@ public abstract sealed class LockView permits LockStateMutations {
      * Returns the current status of a claim.
      *
      * @param id the claim
-     * @return Granted, Queued, Settled or Broken; Released while its hold lingers; Unknown if it is not here
+     * @return Granted, Queued, Settled or Broken; Released while its hold lingers; Unknown if the lock has no such
+     *     claim
      */
     public final Reply standing(ClaimId id) {
         Grant grant = holders.grant(id);
@@ -284,7 +285,7 @@ public abstract sealed class LockView permits LockStateMutations {
      * Returns the note for a claim whose hold was broken.
      *
      * @param id the claim
-     * @return by whom and why; empty if there is no note
+     * @return who broke the hold, and why; empty if there is no note
      */
     public final Optional<Reply.Broken> brokenNote(ClaimId id) {
         return notes.get(id) instanceof Reply.Broken broken ? Optional.of(broken) : Optional.empty();
@@ -321,7 +322,7 @@ public abstract sealed class LockView permits LockStateMutations {
     /**
      * Returns how many queue numbers have been issued since the lock was last idle.
      *
-     * @return the number that the latest claim drew
+     * @return the queue number of the latest claim
      */
     public final long drawn() {
         return drawn;
@@ -330,7 +331,8 @@ public abstract sealed class LockView permits LockStateMutations {
     /**
      * Returns the time of the next scheduled change.
      *
-     * @return the earliest store time in microseconds at which {@link LockState#advance} has something to do; 0: never
+     * @return the earliest store time in microseconds at which {@link LockState#advance} has a change to apply; 0 if
+     *     none is scheduled
      */
     public final long nextChange() {
         long end = holders.firstEnd();

@@ -64,7 +64,7 @@ public final class OperationContext {
      * Creates the context for one write to a store. Tokens and times of grants stay open until the write that carries
      * them is done.
      *
-     * @param now the store's time in microseconds; 0 if it is not known, and then nothing falls due
+     * @param now the store's time in microseconds; 0 if it is not known, in which case no scheduled change is due
      * @param limits the limits of the lock
      * @return the context
      */

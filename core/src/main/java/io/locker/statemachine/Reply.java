@@ -24,8 +24,8 @@ public sealed interface Reply {
      * The claim holds the lock.
      *
      * @param grant the grant
-     * @param number the number that the claim drew, if it was granted at once; otherwise 0, because the number is not
-     *     stored once a claim holds the lock
+     * @param number the claim's queue number, if it was granted at once; otherwise 0, because the number is not stored
+     *     once a claim holds the lock
      */
     record Granted(Grant grant, long number) implements Reply {
 
@@ -44,7 +44,8 @@ public sealed interface Reply {
      *
      * @param position how many claims are in front of it; 0 for the head of the queue, and for a hold that waits to
      *     become exclusive
-     * @param number the number it drew: claims are granted in this order. 0 for a hold that waits to become exclusive
+     * @param number the claim's queue number; claims are granted in this order. 0 for a hold that waits to become
+     *     exclusive
      */
     record Queued(int position, long number) implements Reply {}
 
@@ -98,13 +99,14 @@ public sealed interface Reply {
     /**
      * The claim was refused because waiting would cause a deadlock.
      *
-     * @param cycle who waits for which lock; each waits for the next, and the last for the first
+     * @param cycle the actors and the locks that they wait for; each actor waits for the next, and the last for the
+     *     first
      */
     record Deadlock(List<DeadlockStep> cycle) implements Reply {
         /**
          * Copies the list.
          *
-         * @param cycle who waits for which lock
+         * @param cycle the actors and the locks that they wait for
          */
         public Deadlock {
             cycle = List.copyOf(cycle);

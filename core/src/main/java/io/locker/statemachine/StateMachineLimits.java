@@ -44,8 +44,8 @@ public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLi
     /**
      * Limits of a table of locks.
      *
-     * @param sessions sessions at one time; each costs a heartbeat and some memory
-     * @param locks locks that are held, awaited or keep a value
+     * @param sessions the maximum number of open sessions; each costs a heartbeat and some memory
+     * @param locks the maximum number of locks that are held, awaited or keep a value
      * @param searchSteps the maximum number of claims that one deadlock search examines; a search that reaches it finds
      *     nothing, which bounds the time of a command
      */
@@ -54,9 +54,11 @@ public record StateMachineLimits(LockLimits lock, SessionLimits session, TableLi
     /**
      * Limits of texts and lists.
      *
-     * @param payload characters of a payload, a result, or an attached value; these travel through every replica
-     * @param text characters of a holder, a purpose, an actor or a reason; enough for a sentence to a person
-     * @param names locks of one all-or-nothing claim; each makes granting it more work
+     * @param payload the maximum length, in characters, of a payload, a result, or an attached value; these travel
+     *     through every replica
+     * @param text the maximum length, in characters, of a holder, a purpose, an actor or a reason; enough for a
+     *     human-readable sentence
+     * @param names the maximum number of locks in one all-or-nothing claim; each adds to the cost of granting it
      */
     public record SizeLimits(int payload, int text, int names) {}
 

@@ -171,10 +171,10 @@ public final class TableSnapshot {
     /**
      * Reads a table.
      *
-     * @param lines what {@link #write} wrote
+     * @param lines the lines that {@link #write} wrote
      * @param limits the limits of the table
      * @return a table that behaves like the one that was written
-     * @throws UnreadableDataException if the snapshot is of another version, is not complete, has something unknown to
+     * @throws UnreadableDataException if the snapshot is of another version, is not complete, contains data unknown to
      *     this version, or contradicts itself
      */
     public static LockTable read(Iterator<String> lines, StateMachineLimits limits) {
@@ -184,11 +184,11 @@ public final class TableSnapshot {
     /**
      * Reads a table and re-encodes it in the same pass, which is faster than writing the table afterwards.
      *
-     * @param lines what {@link #write} wrote
+     * @param lines the lines that {@link #write} wrote
      * @param limits the limits of the table
      * @param again receives the lines that {@link #write} would produce for the returned table
      * @return a table that behaves like the one that was written
-     * @throws UnreadableDataException if the snapshot is of another version, is not complete, has something unknown to
+     * @throws UnreadableDataException if the snapshot is of another version, is not complete, contains data unknown to
      *     this version, or contradicts itself
      */
     public static LockTable read(Iterator<String> lines, StateMachineLimits limits, Consumer<String> again) {

@@ -10,7 +10,7 @@ public final class UnreadableDataException extends IllegalArgumentException {
     /**
      * Creates the exception.
      *
-     * @param message what cannot be read, and why
+     * @param message a description of what cannot be read, and why
      */
     public UnreadableDataException(String message) {
         super(message);
@@ -19,7 +19,7 @@ public final class UnreadableDataException extends IllegalArgumentException {
     /**
      * Creates the exception.
      *
-     * @param message what cannot be read, and why
+     * @param message a description of what cannot be read, and why
      * @param cause the cause; may be null
      */
     public UnreadableDataException(String message, Throwable cause) {

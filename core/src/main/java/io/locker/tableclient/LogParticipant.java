@@ -34,18 +34,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * One participant of a log, as a state machine without threads, clocks or I/O.
  *
- * <p>Operations, questions of sessions, entries of the log and the outcomes of appends go in; entries to append, tasks,
- * updates and answers come out. Five rules make it safe:
+ * <p>Its inputs are operations, session requests, log entries and the outcomes of appends. Its outputs are entries to
+ * append, tasks, updates and responses. Five rules make it safe:
  *
  * <ol>
- *   <li>Only what was seen in the log counts. An append that succeeded has changed nothing until its entry is applied.
- *   <li>A request keeps its number when it is sent again, and the table carries it out once.
- *   <li>A session is ended by an entry that says how many signs of life it had given; one more makes it void. Who
- *       appends it has seen nothing of that session for its whole lease, on its own monotonic clock.
- *   <li>Who follows anew compares the last entry that it has applied. If the log has another one there, it begins again
- *       from the newest snapshot, and compares its claims with the table.
- *   <li>Who cannot read an entry, or has another digest than is said, stops. Once its sessions have ended, it may join
- *       again like a new client.
+ *   <li>Only entries read from the log take effect. A successful append changes nothing until its entry is applied.
+ *   <li>A request keeps its number when it is sent again, and the table executes it only once.
+ *   <li>An entry that expires a session states its heartbeat count, and has no effect after another heartbeat. A
+ *       participant appends it only after the session has been silent for a whole lease, on its own monotonic clock.
+ *   <li>A participant that resubscribes checks the last entry that it applied. If the log has a different entry there,
+ *       the participant restarts from the newest snapshot, and compares its claims with the table.
+ *   <li>A participant stops if it cannot read an entry, or if its digest differs from a reported one. Once its sessions
+ *       have ended, it may join again like a new client.
  * </ol>
  *
  * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
@@ -81,7 +81,7 @@ public final class LogParticipant {
      *
      * @param phase the state of the participant
      * @param applied the index of the entry that was applied last
-     * @param target the index up to which there is something to catch up with; 0 if it is not known
+     * @param target the index that the participant must reach to catch up; 0 if it is not known
      */
     public record Progress(Phase phase, long applied, long target) {}
 
@@ -126,7 +126,7 @@ public final class LogParticipant {
      * Submits a request to open, renew or close a session.
      *
      * @param request the request
-     * @return a ticket for the answer
+     * @return the number that identifies the request
      */
     public long ask(BackendRequest request) {
         member.begin();
@@ -147,7 +147,7 @@ public final class LogParticipant {
     /**
      * Requests that the table catch up with all entries appended before this call.
      *
-     * @return a ticket for the answer
+     * @return the number that identifies the request
      */
     public long read() {
         member.begin();

@@ -9,7 +9,7 @@ public sealed interface ReplicaIoRequest {
      * A task that stops any delivery of entries, and reads the newest snapshot and the creation time of the log.
      *
      * @param resumeAt the last applied index, if the participant can continue there without a snapshot; otherwise 0
-     * @param madeAt when the log that has this index was made
+     * @param madeAt the creation time of the log to which that index refers
      */
     record LoadSnapshot(long resumeAt, long madeAt) implements ReplicaIoRequest {}
 

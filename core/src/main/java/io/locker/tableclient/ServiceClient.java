@@ -41,16 +41,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client of a lock service, as a state machine without threads, clocks or I/O.
  *
- * <p>Operations, questions and what the service says go in; calls, updates and answers come out. Four rules make it
- * safe:
+ * <p>Its inputs are operations, requests and the messages of the service. Its outputs are calls, updates and responses.
+ * Four rules make it safe:
  *
  * <ol>
- *   <li>Only what the service says counts: it answers nothing that could be forgotten.
- *   <li>What was not answered on a connection that ended is said again on the next, with the same numbers, and the
- *       service carries it out once.
- *   <li>On a new connection each living session is resumed before anything else is said. How its claims stand then is
- *       compared with what is believed here; what happens after that is told on this connection.
- *   <li>A connection that says nothing for too long while an answer is due is over.
+ *   <li>Only the service's messages are authoritative, and the service responds only with results that are durable.
+ *   <li>Requests that are unanswered when a connection ends are resent on the next one, with the same numbers, and the
+ *       service executes each only once.
+ *   <li>On a new connection, the client first resumes each live session, and compares the reported status of its claims
+ *       with its own state. The service reports later changes on that connection.
+ *   <li>The client closes a connection that stays silent for too long while a response is due.
  * </ol>
  *
  * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
@@ -106,7 +106,7 @@ public final class ServiceClient {
      * {@link ServiceMessageTranslator#seen} understands, or {@link Failed}.
      *
      * @param request the request
-     * @return a ticket for the answer
+     * @return the number that identifies the request
      */
     public long ask(BackendRequest request) {
         if (request instanceof BackendRequest.CloseSession close) {
@@ -123,7 +123,7 @@ public final class ServiceClient {
      * Submits a request to inspect a lock. It is answered by {@link LockInspected} or {@link Failed}.
      *
      * @param name the lock
-     * @return a ticket for the answer
+     * @return the number that identifies the request
      */
     public long look(LockName name) {
         return outbox.ask(id -> new ServiceCall.InspectLock(id, name)).ticket;
@@ -136,7 +136,7 @@ public final class ServiceClient {
      * @param prefix the prefix of the names
      * @param after the exclusive lower bound of the names
      * @param limit the maximum number of names
-     * @return a ticket for the answer
+     * @return the number that identifies the request
      */
     public long list(String prefix, String after, int limit) {
         return outbox.ask(id -> new ServiceCall.ListNames(id, prefix, after, limit)).ticket;
@@ -427,7 +427,7 @@ public final class ServiceClient {
     /**
      * Returns the responses since the last call.
      *
-     * @return the answers in order
+     * @return the responses in order
      */
     public List<AnsweredQuestion> answers() {
         List<AnsweredQuestion> given = List.copyOf(answers);
@@ -466,7 +466,7 @@ public final class ServiceClient {
      *
      * @param name the lock
      * @param looked the current state of the lock
-     * @return the claims in order: the first of them, if there are more than a service shows
+     * @return the claims in order; only the first ones if the service has truncated the list
      */
     public List<Claim> waitingWork(LockName name, LockInspected looked) {
         return requests.unsettledWork(ServiceMessageTranslator.lock(name, looked));

@@ -64,7 +64,7 @@ public final class ServiceMessageTranslator {
      * @param id the id of the call
      * @param command the command
      * @param step the result of the command
-     * @return the answer
+     * @return the response
      */
     public CommandExecuted replied(long id, Command command, CommandResult step) {
         boolean granted = command instanceof Command.Acquire && step.reply() instanceof Reply.Granted;
@@ -142,7 +142,7 @@ public final class ServiceMessageTranslator {
      * @param name the lock
      * @param waiting the maximum number of waiters to include
      * @param now the time of the service in microseconds, which may be later than that of the table
-     * @return the answer
+     * @return the response
      */
     public LockInspected looked(long id, LockName name, int waiting, long now) {
         @Nullable LockView lock = table.lock(name).orElse(null);
@@ -156,7 +156,7 @@ public final class ServiceMessageTranslator {
      *
      * @param name its name
      * @param looked the response from {@link #looked}
-     * @return the lock, with the first of those who wait
+     * @return the lock, with the waiters at the front of the queue
      */
     public static LockView lock(LockName name, LockInspected looked) {
         return looked.document().isEmpty()
@@ -168,7 +168,7 @@ public final class ServiceMessageTranslator {
      * Converts the service's response to a session's request into a {@link BackendResponse}.
      *
      * @param request the request
-     * @param answer the answer
+     * @param answer the service's response
      * @return whether the session is alive now, or the failure
      */
     public static BackendResponse seen(BackendRequest request, Response answer) {
@@ -188,7 +188,7 @@ public final class ServiceMessageTranslator {
      * @param prefix the prefix of the names
      * @param after the exclusive lower bound of the names
      * @param limit the maximum number of names
-     * @return the answer
+     * @return the response
      */
     public NamesListed listed(long id, String prefix, String after, int limit) {
         return new NamesListed(id, table.names(prefix, after, limit));

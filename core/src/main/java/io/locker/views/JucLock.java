@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link Lock} view of a lock, owned by a thread that may re-enter it and keeps the token of its first entry.
  *
- * <p>A thread whose hold was lost is still inside what it began. It cannot enter again before it has left: "yes" would
- * be a lie, "no" would end a region that nobody leaves any more, and a new grant would be one for work that began under
- * the old one. So it is told by an exception, as it is when it leaves.
+ * <p>A thread whose hold was lost is still in its critical section, and cannot re-enter until it has unlocked.
+ * Reporting success would be wrong, an ordinary refusal would suggest that the thread has nothing to unlock, and a new
+ * grant would cover work that began under the old one. Re-entry therefore throws an exception, as unlocking does.
  */
 public final class JucLock implements ReentrantDistributedLock {
     private static final Duration LONGEST_WAIT = Duration.ofDays(3650);
@@ -66,8 +66,8 @@ public final class JucLock implements ReentrantDistributedLock {
     /**
      * Creates an unlocked view.
      *
-     * @param lock what to take
-     * @param options how to hold it
+     * @param lock the lock to acquire
+     * @param options the options for the hold
      * @param isCallbackThread whether the caller is the thread that completes the futures of the lock's client
      */
     public JucLock(DistributedLock lock, AcquireOptions options, BooleanSupplier isCallbackThread) {
@@ -85,7 +85,7 @@ public final class JucLock implements ReentrantDistributedLock {
     /**
      * Creates a pair of read and write views that share one hold per thread.
      *
-     * @param exclusive what writers take
+     * @param exclusive the lock that writers acquire
      * @param isCallbackThread whether the caller is the thread that completes the futures of the lock's client
      * @return the views
      */

@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A hold that Locker owns and shows to a leader's body or a merge point's worker. Locker releases it after that code
  * has returned. A batch counts only if its hold outlasts it, so a worker that could end the hold would get the same
- * operations again without end.
+ * operations again indefinitely.
  *
  * @param hold the real hold
- * @param leadership the lead, which a release resigns; null for a worker, whose release does nothing
+ * @param leadership the leadership that a release gives up; null for a worker, whose release does nothing
  */
 public record ManagedHold(Hold hold, @Nullable Leadership leadership) implements Hold {
 

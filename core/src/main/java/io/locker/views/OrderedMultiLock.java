@@ -35,9 +35,9 @@ public final class OrderedMultiLock implements MultiLock {
     /**
      * Creates a multi-lock.
      *
-     * @param names at least one; one that is given twice counts once
-     * @param lock finds the lock of a name
-     * @param time the clock by which the time to wait in all is measured
+     * @param names at least one name; a name given twice counts once
+     * @param lock the function that returns the lock for a name
+     * @param time the clock that measures the total wait
      * @throws IllegalArgumentException if there is no name
      */
     public OrderedMultiLock(List<LockName> names, Function<LockName, DistributedLock> lock, TimeSource time) {
