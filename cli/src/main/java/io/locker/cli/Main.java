@@ -12,7 +12,7 @@ import java.util.List;
 /**
  * The {@code locker} command.
  *
- * <p>{@code run} is read by hand and touches nothing that it does not need; everything else is read by picocli.
+ * <p>{@code run} has its own argument parser, so that it loads only what it needs; picocli parses all other commands.
  */
 public final class Main {
     private static final char UNDECODABLE = '\ufffd';

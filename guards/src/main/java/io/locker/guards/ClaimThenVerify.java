@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The resource must refuse every write under any claim but the latest, and {@link DistributedLock#inspect()} must
  * show the current state of the store. This class is not thread-safe.
  *
- * @param <C> the type of a claim, which is whatever a write needs. A claim that is {@link AutoCloseable} is closed when
- *     it is given up
+ * @param <C> the type of a claim, the object that a write requires. A claim that is {@link AutoCloseable} is closed
+ *     when it is given up
  */
 public final class ClaimThenVerify<C> implements AutoCloseable {
     /**
@@ -55,7 +55,7 @@ public final class ClaimThenVerify<C> implements AutoCloseable {
      *
      * @param lock the lock
      * @param hold a hold of that lock; must not be shared
-     * @param claiming claims the resource
+     * @param claiming the function that claims the resource
      * @throws IllegalArgumentException if the hold belongs to another lock, or is shared
      */
     public ClaimThenVerify(DistributedLock lock, Hold hold, Claiming<C> claiming) {
@@ -73,7 +73,7 @@ public final class ClaimThenVerify<C> implements AutoCloseable {
      * Writes under a claim that was verified against the lock. Claims the resource on the first call, and again if the
      * writer was locked out although its hold is still valid.
      *
-     * @param writing the write
+     * @param writing the write operation to run
      * @param <R> the type of the result
      * @return the result of the write
      * @throws StaleTokenException if the lock has passed to a later holder; this write was not made
@@ -81,7 +81,7 @@ public final class ClaimThenVerify<C> implements AutoCloseable {
      * @throws IllegalStateException if the hold was released; this write was not made
      * @throws BackendUnavailableException if the lock could not be read; this write was not made, and a retry is safe
      * @throws ClaimLostException if the writer was locked out repeatedly; this write was not made
-     * @throws Exception if claiming or writing throws it
+     * @throws Exception if the claim function or the write operation throws an exception
      */
     public <R> R write(Writing<C, R> writing) throws Exception {
         for (int claims = 1; ; claims++) {

@@ -39,7 +39,7 @@ public final class MemoryTokens implements TokenStore {
     /**
      * Creates a store for the given number of resources.
      *
-     * @param capacity the maximum number of resources, not counting those that a writer has entered; at least 1
+     * @param capacity the maximum number of resources, not counting those that a writer is currently using; at least 1
      */
     public MemoryTokens(int capacity) {
         if (capacity < 1) {

@@ -33,7 +33,7 @@ public record Offer(String resource, FencingToken token) {
      *
      * @param hold the hold; it need not be valid, because the guard checks only its token
      * @return the offer
-     * @throws IllegalArgumentException as for {@link #of(String, Hold)}
+     * @throws IllegalArgumentException if the hold is shared; see {@link #of(String, Hold)}
      */
     public static Offer of(Hold hold) {
         return of(hold.name().value(), hold);

@@ -22,8 +22,8 @@ public interface TokenStore {
      *
      * @param offer the resource and the token
      * @param atMost the maximum wait for writers with lower tokens
-     * @return the stay, to be closed when the work is done; empty if the wait timed out. The token may count as seen in
-     *     either case
+     * @return the admission, which the caller must close when the work is done; empty if the wait timed out. The token
+     *     may count as seen in either case
      * @throws StaleTokenException if a greater token was seen for the resource, before or while waiting
      * @throws BackendUnavailableException if the store cannot be used; the writer was not admitted, and a retry is safe
      * @throws InterruptedException if interrupted while waiting; the writer was not admitted

@@ -119,7 +119,7 @@ public final class LockerServer implements AutoCloseable {
     /**
      * Reports each grant and each end of a hold from now on, while this node is the leader.
      *
-     * @param out receives a line of JSON for each, on a dedicated thread
+     * @param out the consumer that receives one line of JSON per event, on a dedicated thread
      */
     public void logHolds(Consumer<String> out) {
         HoldLog log = new HoldLog(out, LockerServer::timeOfDay);

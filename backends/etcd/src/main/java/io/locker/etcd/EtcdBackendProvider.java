@@ -9,8 +9,8 @@ import java.util.Set;
 /**
  * The provider of backends that keep locks in etcd.
  *
- * <p>{@code etcd://user:password@one,two,three:2379/prefix} names members of a cluster, and what all keys begin with
- * ({@code /locker} unless given). {@code etcds://} is the same with TLS.
+ * <p>{@code etcd://user:password@one,two,three:2379/prefix} names members of a cluster, and the prefix of all keys
+ * ({@code /locker} by default). {@code etcds://} is the same with TLS.
  *
  * <p>Parameters: {@code passwordFile}, a file with the password; {@code ca}, a PEM file of the certificates to trust;
  * {@code cert} and {@code key}, the client's PEM files.

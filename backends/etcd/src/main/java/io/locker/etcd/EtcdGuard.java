@@ -26,7 +26,7 @@ import java.util.Set;
  * <p>The guard keeps the greatest token of each resource in the key {@code PREFIX/fences/RESOURCE}. One transaction
  * compares it, raises it and makes the changes. These keys must not be deleted while a holder may still write.
  *
- * <p>All methods may be called from any thread, and block for the request timeout at most.
+ * <p>All methods may be called from any thread, and block for at most the request timeout.
  */
 public final class EtcdGuard implements AutoCloseable {
     private final EtcdClient client;
@@ -40,8 +40,8 @@ public final class EtcdGuard implements AutoCloseable {
     /**
      * Connects to etcd.
      *
-     * @param address as for {@linkplain EtcdBackendProvider the backend}
-     * @param requestTimeout how long one call may take; more than zero
+     * @param address an address as described in {@link EtcdBackendProvider}
+     * @param requestTimeout the timeout of each call; must be positive
      * @return the guard, which the caller closes
      * @throws IllegalArgumentException if the address or the timeout is invalid
      * @throws BackendUnavailableException if etcd cannot be reached or used; a retry is safe
@@ -73,11 +73,11 @@ public final class EtcdGuard implements AutoCloseable {
      * default settings, the limit is 127 keys.
      *
      * @param offer the resource and the token
-     * @param puts whole keys, to which no prefix is added, with their new values
-     * @param deletes other whole keys
+     * @param puts the keys to set, with their new values; no prefix is added to the keys
+     * @param deletes the keys to delete, which must not be in {@code puts}; no prefix is added to them
      * @throws StaleTokenException if a later holder has presented its token; nothing was changed
-     * @throws BackendUnavailableException if etcd cannot be reached or refuses; nothing was changed
-     * @throws OutcomeUnknownException if the changes may have been made; the guard repeats nothing
+     * @throws BackendUnavailableException if etcd cannot be reached or rejects the request; nothing was changed
+     * @throws OutcomeUnknownException if the changes may have been made; the guard does not retry
      */
     public void write(Offer offer, Map<String, byte[]> puts, Set<String> deletes) {
         String fence = fences + offer.resource();

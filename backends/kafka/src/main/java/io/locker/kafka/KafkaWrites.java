@@ -43,7 +43,7 @@ public final class KafkaWrites implements AutoCloseable {
      * @param lock the lock under which it was written
      * @param token the token of the hold
      * @param index its position in the log; greater than that of every earlier write
-     * @param text what was written
+     * @param text the text that was written
      */
     public record Write(LockName lock, FencingToken token, long index, String text) {}
 
@@ -92,7 +92,7 @@ public final class KafkaWrites implements AutoCloseable {
      * Opens the log of an address.
      *
      * @param address the address of the locks
-     * @param requestTimeout how long one call may take
+     * @param requestTimeout the timeout of each call
      * @return a new instance, to be closed by the caller
      * @throws IllegalArgumentException if the address is invalid
      * @throws BackendUnavailableException if the log cannot be reached or used
@@ -103,17 +103,17 @@ public final class KafkaWrites implements AutoCloseable {
     }
 
     /**
-     * Appends a write. Readers receive it only if the hold is still valid when the log accepts it; the writer is not
-     * told which. Whether this process considers the hold lost does not matter. Do not release the hold during this
-     * call: the log does not see a hand-over inside a process, so the write could be valid after one of the next
-     * holder.
+     * Appends a write. Readers receive it only if the hold is still valid when the log accepts it; this method does not
+     * report whether it was. Whether this process considers the hold lost does not matter. Do not release the hold
+     * during this call: the log does not see a hand-over inside a process, so the write could count as valid even
+     * though it follows a write by the next holder.
      *
      * @param hold the hold; must not be shared
-     * @param text what to write
+     * @param text the text to write
      * @return the position of the write in the log
      * @throws IllegalArgumentException if the hold is shared, because other holders may have the same token
-     * @throws BackendUnavailableException if it was not appended; a retry is safe
-     * @throws OutcomeUnknownException if it may have been appended; a retry may append it twice
+     * @throws BackendUnavailableException if the write was not appended; a retry is safe
+     * @throws OutcomeUnknownException if the write may have been appended; a retry may append it twice
      */
     public long write(Hold hold, String text) {
         if (hold.mode() == LockMode.SHARED) {
@@ -153,7 +153,7 @@ public final class KafkaWrites implements AutoCloseable {
      *
      * @param partition the partition, counted from 0
      * @param after the index of the last write that the reader has processed; 0 for all retained writes
-     * @param reader receives the writes
+     * @param reader the callback that receives the writes
      * @return the subscription, to be closed by the caller
      * @throws BackendUnavailableException if the log cannot be read, or no longer has the entries after that index
      */

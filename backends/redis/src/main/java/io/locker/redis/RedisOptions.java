@@ -39,7 +39,7 @@ public final class RedisOptions {
      * Replaces the parameters {@code ca}, {@code cert} and {@code key}. The scheme decides whether TLS is used.
      *
      * @param settings the settings to use
-     * @return the changed options
+     * @return a modified copy
      */
     public RedisOptions withSslOptions(SslOptions settings) {
         Objects.requireNonNull(settings, "settings");
@@ -47,10 +47,10 @@ public final class RedisOptions {
     }
 
     /**
-     * Replaces the credentials for the servers. The provider is asked for each new connection.
+     * Replaces the credentials for the servers. The provider is called for each new connection.
      *
      * @param provider the provider to use
-     * @return the changed options
+     * @return a modified copy
      */
     public RedisOptions withCredentials(RedisCredentialsProvider provider) {
         Objects.requireNonNull(provider, "provider");
@@ -58,10 +58,10 @@ public final class RedisOptions {
     }
 
     /**
-     * Replaces the credentials for the Sentinels. The provider is asked for each new connection.
+     * Replaces the credentials for the Sentinels. The provider is called for each new connection.
      *
      * @param provider the provider to use
-     * @return the changed options
+     * @return a modified copy
      */
     public RedisOptions withSentinelCredentials(RedisCredentialsProvider provider) {
         Objects.requireNonNull(provider, "provider");

@@ -53,9 +53,9 @@ public final class ClusterAdminClient implements AutoCloseable {
     /**
      * The status of one node listed in the address.
      *
-     * @param address the node as the address names it
+     * @param address the node as it is listed in the address
      * @param view the node's response; empty if it did not respond
-     * @param failure why the node has stopped or does not respond; empty while it works
+     * @param failure why the node has stopped or does not respond; empty if it is running normally
      */
     public record NodeStatus(String address, Optional<View> view, String failure) {}
 
@@ -66,7 +66,7 @@ public final class ClusterAdminClient implements AutoCloseable {
      * @param serves whether it serves clients
      * @param lead the leadership as this node knows it
      * @param table the counts of its table, as far as it has applied the log
-     * @param waitsFor what the node needs before it joins the cluster; empty if it has joined, and from older nodes
+     * @param waitsFor what the node needs before it joins the cluster; empty if it has joined, or runs an older version
      */
     public record View(String node, boolean serves, Leadership lead, TableStatus table, String waitsFor) {}
 
@@ -76,7 +76,7 @@ public final class ClusterAdminClient implements AutoCloseable {
      * @param term the number of the term
      * @param leader the leader; empty if unknown
      * @param members all nodes
-     * @param addresses the client address of each member, by name; empty from older nodes
+     * @param addresses the client address of each member, by name; empty if the node runs an older version
      */
     public record Leadership(long term, String leader, List<String> members, Map<String, String> addresses) {
         /**
@@ -178,7 +178,7 @@ public final class ClusterAdminClient implements AutoCloseable {
          * Returns the nodes that keep the cluster from being healthy: members that do not follow or that lag, and a
          * second node that serves.
          *
-         * @return the nodes; empty if all is well, and if no node serves
+         * @return the nodes; empty if the cluster is healthy, or if no node serves clients
          */
         public List<Node> unhealthy() {
             return nodes.stream()
@@ -199,7 +199,7 @@ public final class ClusterAdminClient implements AutoCloseable {
     /**
      * Creates a client, which connects on first use.
      *
-     * @param address such as {@code locker://one,two}
+     * @param address the address of the lock server, such as {@code locker://one,two}
      * @param timeout the timeout of one request
      * @return the client, to be closed
      * @throws IllegalArgumentException if the address is not that of a lock server
@@ -267,7 +267,8 @@ public final class ClusterAdminClient implements AutoCloseable {
      * Adds a node, and returns when it counts toward majorities.
      *
      * @param node the node's peer address; the node must be running and waiting to join
-     * @throws BackendUnavailableException if there is no leader, or the change failed; the message says which
+     * @throws BackendUnavailableException if there is no leader, or the change failed; the message distinguishes the
+     *     two cases
      */
     public void add(String node) {
         Proto.AddNodeRequest request =
@@ -279,7 +280,8 @@ public final class ClusterAdminClient implements AutoCloseable {
      * Removes a node, and returns when it no longer counts toward majorities.
      *
      * @param node the node's peer address
-     * @throws BackendUnavailableException if there is no leader, or the change failed; the message says which
+     * @throws BackendUnavailableException if there is no leader, or the change failed; the message distinguishes the
+     *     two cases
      */
     public void remove(String node) {
         Proto.RemoveNodeRequest request =
@@ -291,7 +293,8 @@ public final class ClusterAdminClient implements AutoCloseable {
      * Transfers leadership to another node, and returns when that node leads.
      *
      * @param node the new leader's peer address; empty for the node with the longest log
-     * @throws BackendUnavailableException if there is no leader, or the change failed; the message says which
+     * @throws BackendUnavailableException if there is no leader, or the change failed; the message distinguishes the
+     *     two cases
      */
     public void transfer(String node) {
         Proto.TransferLeadRequest request =
@@ -322,7 +325,8 @@ public final class ClusterAdminClient implements AutoCloseable {
      * when it is complete and on disk.
      *
      * @param file the file to create; must not exist
-     * @throws BackendUnavailableException if there is no leader, or the back-up failed; the message says which
+     * @throws BackendUnavailableException if there is no leader, or the back-up failed; the message distinguishes the
+     *     two cases
      * @throws IOException if the file already exists, or cannot be written
      */
     public void backup(Path file) throws IOException {

@@ -59,7 +59,7 @@ public final class FileChecksumTrailer {
      * @param file the file
      * @return the number of bytes before its last line
      * @throws ChecksumMismatchException if its last line does not match its contents
-     * @throws IOException if it cannot be read
+     * @throws IOException if the file cannot be read
      */
     public static long check(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

@@ -9,14 +9,14 @@ import java.util.Set;
 /**
  * The provider of backends that keep locks in ZooKeeper.
  *
- * <p>{@code zookeeper://user:password@one,two,three:2181/root} names the servers of an ensemble, and the znode below
- * which the locks are ({@code /locker} unless given). User and password are those of the {@code digest} scheme.
+ * <p>{@code zookeeper://user:password@one,two,three:2181/root} names the servers of an ensemble, and the znode under
+ * which the locks are stored ({@code /locker} by default). User and password are those of the {@code digest} scheme.
  * {@code zookeepers://} is the same with TLS.
  *
  * <p>Parameters: {@code passwordFile}, a file with the password; {@code sasl}, the section of the JAAS configuration to
  * log in with; {@code acl}, {@code creator} or {@code open}; {@code sessionTimeout}, a duration or a number of
  * milliseconds; {@code ca}, a PEM file of the certificates to trust; {@code cert} and {@code key}, PEM files with the
- * client's certificate and key, or {@code keyStore}, one with both.
+ * client's certificate and key, or {@code keyStore}, a single file with both.
  */
 public final class ZooKeeperBackendProvider implements BackendProvider {
 

@@ -21,9 +21,9 @@ import org.apache.zookeeper.data.Stat;
  * A guard that changes znodes only if no later holder of the lock has presented its fencing token. The lock may be on
  * any backend.
  *
- * <p>The guard keeps the greatest token of each resource in a znode below its root. It reads that znode, and puts a
- * condition on its version into the multi with the caller's operations. These znodes must not be deleted while a holder
- * may still write.
+ * <p>The guard keeps the greatest token of each resource in a znode below its root. It reads that znode, and includes a
+ * check of its version in the same {@code multi} as the caller's operations. These znodes must not be deleted while a
+ * holder may still write.
  *
  * <p>All methods may be called from any thread, and block for as long as the client does.
  */
@@ -35,7 +35,7 @@ public final class ZooKeeperGuard {
      * Creates a guard without contacting ZooKeeper.
      *
      * @param client the program's client, which the program closes
-     * @param root where the tokens are kept, such as {@code /orders/fences}; created when it is needed
+     * @param root the path under which the tokens are stored, such as {@code /orders/fences}; created when it is needed
      * @param acl the ACL of the znodes that the guard creates
      * @throws IllegalArgumentException if the root is not a valid path
      */
@@ -61,11 +61,12 @@ public final class ZooKeeperGuard {
      * Atomically runs operations, unless a later holder has presented its token for the resource.
      *
      * @param offer the resource and the token
-     * @param operations creates, deletes, writes and checks
+     * @param operations the create, delete, set-data and check operations to run
      * @return the result of each operation
      * @throws StaleTokenException if a later holder has presented its token; nothing was changed
-     * @throws KeeperException as {@link ZooKeeper#multi(Iterable)}; the first of its results is the guard's own. After
-     *     a lost connection the outcome is unknown, and the guard repeats nothing
+     * @throws KeeperException if {@link ZooKeeper#multi(Iterable)} or another request of the guard fails; the first of
+     *     the exception's results, if any, belongs to the guard's own operation. After a lost connection the outcome is
+     *     unknown, and the guard does not retry
      * @throws InterruptedException if interrupted; the outcome is unknown
      */
     public List<OpResult> multi(Offer offer, List<Op> operations) throws KeeperException, InterruptedException {

@@ -1,4 +1,4 @@
-/** The commands that look at locks, and the one that breaks them; read by picocli. */
+/** The commands that inspect or break locks, which picocli parses. */
 @NullMarked
 package io.locker.cli.commands;
 

@@ -44,7 +44,7 @@ public final class Demo {
     /**
      * The options of the demo.
      *
-     * @param at where the locks live; null for a directory of its own, which is removed afterwards
+     * @param at the address of the backend; null for a temporary directory, which is removed afterwards
      * @param act the number of the only act, or {@link #ALL_ACTS}
      * @param json whether the output is JSON
      * @param svg the file for the picture; null for none
@@ -60,7 +60,7 @@ public final class Demo {
     /**
      * Runs the demo with the given options.
      *
-     * @param options what that is
+     * @param options the options
      * @return the exit code
      * @throws InterruptedException if interrupted
      * @throws IOException if a file cannot be written

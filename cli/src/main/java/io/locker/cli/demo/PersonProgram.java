@@ -51,9 +51,9 @@ public final class PersonProgram {
      * Runs the commands from standard input until the input ends.
      *
      * @param name the name of the person
-     * @param out where its questions go
+     * @param out the stream to which the program writes its actions and requests
      * @throws InterruptedException if interrupted
-     * @throws CommandException when there is nobody left
+     * @throws CommandException if standard input has ended
      */
     public static void run(String name, PrintStream out) throws InterruptedException {
         PersonProgram person = new PersonProgram(name, out);

@@ -1,6 +1,6 @@
 /**
- * {@code locker demo}: Alice and Bob, each a process, want the locker at the station. What they do goes into one stream
- * of events, and everything that is shown is drawn from it.
+ * {@code locker demo}: Alice and Bob, each a process, want the locker at the station. Their actions form one stream of
+ * events, from which all output is rendered.
  */
 @NullMarked
 package io.locker.cli.demo;

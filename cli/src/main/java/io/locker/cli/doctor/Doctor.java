@@ -52,7 +52,7 @@ public final class Doctor {
      * Runs the checks. A backend that cannot be used is a finding.
      *
      * @param scratchName the lock for the trial
-     * @param mayCreate whether the trial may create tables, topics and the like, which stay
+     * @param mayCreate whether the trial may create tables, topics and the like, which are not removed afterwards
      * @return the report
      * @throws io.locker.cli.support.CommandException if the address is invalid
      * @throws InterruptedException if the thread is interrupted

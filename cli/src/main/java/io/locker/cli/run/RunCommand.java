@@ -33,9 +33,9 @@ public final class RunCommand {
     /**
      * Runs a command under a lock. To be called by the main thread.
      *
-     * @param words what follows {@code run} on the command line
+     * @param words the arguments that follow {@code run} on the command line
      * @return the exit code
-     * @throws CommandException if it ended before the command was started; says why
+     * @throws CommandException if the run ends before the command is started; the message gives the reason
      * @throws InterruptedException if the thread was interrupted
      */
     public static int run(List<String> words) throws InterruptedException {

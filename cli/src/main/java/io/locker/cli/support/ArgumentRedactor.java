@@ -7,7 +7,7 @@ public final class ArgumentRedactor {
     /**
      * Redacts from a message each argument that is an address and may contain a password.
      *
-     * @param message what is to be said
+     * @param message the message to redact
      * @param arguments the command line
      * @return the message with only the scheme of each such address
      */
@@ -26,8 +26,8 @@ public final class ArgumentRedactor {
     /**
      * Returns an option without its value.
      *
-     * @param argument such as {@code --password=secret}; any other word is returned as it is
-     * @return such as {@code --password}
+     * @param argument an option such as {@code --password=secret}; any other argument is returned unchanged
+     * @return the option's name, such as {@code --password}
      */
     public static String withoutValue(String argument) {
         int equals = argument.startsWith("-") ? argument.indexOf('=') : -1;

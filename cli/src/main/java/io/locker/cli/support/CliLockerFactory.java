@@ -36,9 +36,9 @@ public final class CliLockerFactory {
      *
      * @param at the address the user gave; null for that of {@code LOCKER_AT}, or the file in the user's state
      *     directory
-     * @param lease how long what it holds outlives this process
+     * @param lease how long the client's holds outlive this process
      * @return a client, to be closed
-     * @throws CommandException if the address makes no sense
+     * @throws CommandException if the address is invalid
      */
     public static Locker open(@Nullable String at, Duration lease) {
         String address = address(at);
@@ -57,8 +57,8 @@ public final class CliLockerFactory {
      * Runs the backend's own checks of its server. Does nothing for an unknown scheme, which {@link #open} explains.
      *
      * @param at as for {@link #address}
-     * @param checkup receives the results
-     * @throws CommandException if the address makes no sense
+     * @param checkup the receiver of the results
+     * @throws CommandException if the address is invalid
      */
     public static void examine(@Nullable String at, Checkup checkup) {
         BackendUri uri = read(address(at));
@@ -91,7 +91,7 @@ public final class CliLockerFactory {
      *
      * @param at as for {@link #address}
      * @return false for {@code file:} without a path, and for all other backends
-     * @throws CommandException if the address makes no sense
+     * @throws CommandException if the address is invalid
      */
     public static boolean wouldCreateStoreAtGivenPath(@Nullable String at) {
         BackendUri uri = read(address(at));
@@ -121,7 +121,7 @@ public final class CliLockerFactory {
      *
      * @param address an address
      * @return its scheme, in lower case
-     * @throws CommandException if the address makes no sense
+     * @throws CommandException if the address is invalid
      */
     public static String scheme(String address) {
         return read(address).scheme();
@@ -131,7 +131,7 @@ public final class CliLockerFactory {
      * Returns the backend's address in a form that is safe to display.
      *
      * @param at as for {@link #address}
-     * @return the address without secrets; of a directory the absolute path
+     * @return the address without secrets; for a directory, with its absolute path
      */
     public static String displayAddress(@Nullable String at) {
         BackendUri uri = read(address(at));
@@ -141,9 +141,10 @@ public final class CliLockerFactory {
     /**
      * Returns the backend's address.
      *
-     * @param at the address the user gave; null for that of {@code LOCKER_AT}, or the usual one
-     * @return the address, which need not make sense
-     * @throws CommandException if the variable is set to nothing, as by another variable that is not set
+     * @param at the address the user gave; null for that of {@code LOCKER_AT}, or the default address
+     * @return the address, which is not validated
+     * @throws CommandException if {@code LOCKER_AT} is blank, for example because it was assigned from an unset
+     *     variable
      */
     public static String address(@Nullable String at) {
         if (at != null) {

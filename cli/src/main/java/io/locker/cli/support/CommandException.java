@@ -10,7 +10,7 @@ public final class CommandException extends RuntimeException {
      * Creates an exception with the given exit code and message.
      *
      * @param exitCode one of {@link ExitCode}
-     * @param message one constant sentence, then fields; empty if there is nothing to say
+     * @param message one constant sentence, then fields; empty to print nothing
      */
     public CommandException(int exitCode, String message) {
         super(message);
@@ -20,7 +20,7 @@ public final class CommandException extends RuntimeException {
     /**
      * Returns an exception for an invalid command line.
      *
-     * @param message what is wrong with it
+     * @param message a description of the error
      * @return the exception, to be thrown
      */
     public static CommandException usage(String message) {

@@ -15,10 +15,10 @@ public final class Durations {
     /**
      * Parses a duration that may be zero.
      *
-     * @param option what it is for, as the user named it
+     * @param option the name of the option, as the user gave it
      * @param text the text
      * @return the duration, from zero to ten years
-     * @throws CommandException if it is none; says why
+     * @throws CommandException if the text is not such a duration; the message gives the reason
      */
     public static Duration parse(String option, String text) {
         Duration duration = DurationParser.parse(text, TimeUnit.SECONDS).orElse(null);
@@ -40,10 +40,10 @@ public final class Durations {
     /**
      * Parses a duration that must be positive.
      *
-     * @param option what it is for, as the user named it
+     * @param option the name of the option, as the user gave it
      * @param text the text
      * @return the duration, from one millisecond to ten years
-     * @throws CommandException if it is none; says why
+     * @throws CommandException if the text is not such a duration; the message gives the reason
      */
     public static Duration parsePositive(String option, String text) {
         Duration duration = parse(option, text);
@@ -60,8 +60,8 @@ public final class Durations {
     /**
      * Formats a duration for display, in whole units.
      *
-     * @param duration not negative
-     * @return such as {@code 340 ms}, {@code 12 s} or {@code 3 min 5 s}
+     * @param duration the duration; must not be negative
+     * @return a string such as {@code 340 ms}, {@code 12 s} or {@code 3 min 5 s}
      */
     public static String describe(Duration duration) {
         return DurationText.of(

@@ -35,7 +35,7 @@ public final class ExitCode {
      * Returns the exit code that shells use for termination by a signal.
      *
      * @param number the signal's number
-     * @return 128 and the number
+     * @return 128 plus the signal's number
      */
     public static int ofSignal(int number) {
         return SIGNAL + number;

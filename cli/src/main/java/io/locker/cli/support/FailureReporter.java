@@ -17,7 +17,7 @@ public final class FailureReporter {
     /**
      * Runs a command and reports its failure, if any.
      *
-     * @param command returns its exit code
+     * @param command the command, which returns its exit code
      * @param arguments the command line, whose passwords are not shown
      * @return the exit code
      */
@@ -32,7 +32,7 @@ public final class FailureReporter {
     /**
      * Prints a one-line description of a failure, and its stack trace if {@code LOCKER_DEBUG=1} is set.
      *
-     * @param failure what was thrown
+     * @param failure the exception or error that was thrown
      * @param arguments the command line, whose passwords are not shown
      * @return the exit code for it
      */
@@ -72,7 +72,7 @@ public final class FailureReporter {
      * Returns whether the backend denied access to the user. Some backends report that as the reason why they are
      * unavailable.
      *
-     * @param failure what was thrown
+     * @param failure the exception or error that was thrown
      * @return whether the failure is a refusal
      */
     public static boolean isNotPermitted(Throwable failure) {

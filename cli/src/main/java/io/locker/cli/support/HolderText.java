@@ -11,9 +11,9 @@ public final class HolderText {
     /**
      * Returns a description of a holder or waiter.
      *
-     * @param holder as it named itself; the host and the process id are told apart if they can be
-     * @param purpose what for; may be empty
-     * @return such as {@code web-2 (pid 811, backup.sh)}
+     * @param holder the holder's name, which is split into host and process id if possible
+     * @param purpose the stated purpose; may be empty
+     * @return a string such as {@code web-2 (pid 811, backup.sh)}
      */
     public static String who(String holder, String purpose) {
         int colon = holder.lastIndexOf(':');
@@ -31,8 +31,8 @@ public final class HolderText {
     /**
      * Returns a description of the holders of a lock and how long they have held it.
      *
-     * @param holders those who hold it
-     * @return such as {@code held by web-2 (pid 811, backup.sh) for 12 s}; {@code not held}
+     * @param holders the holders of the lock
+     * @return a string such as {@code held by web-2 (pid 811, backup.sh) for 12 s}, or {@code not held}
      */
     public static String heldBy(List<LockInfo.Holder> holders) {
         if (holders.isEmpty()) {
@@ -51,8 +51,8 @@ public final class HolderText {
     /**
      * Formats a queue position as an ordinal number.
      *
-     * @param place from 1
-     * @return such as {@code 1st}, {@code 2nd}, {@code 11th}
+     * @param place the position, starting at 1
+     * @return a string such as {@code 1st}, {@code 2nd}, {@code 11th}
      */
     public static String ordinal(int place) {
         int tens = place % 100;

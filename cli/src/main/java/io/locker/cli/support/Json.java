@@ -55,7 +55,7 @@ public final class Json {
      * Adds a boolean field.
      *
      * @param name the name of the field
-     * @param value whether it is so
+     * @param value the value
      * @return this
      */
     public Json bool(String name, boolean value) {
@@ -68,7 +68,7 @@ public final class Json {
      * Adds an array field.
      *
      * @param name the name of the field
-     * @param objects what is in it, each as JSON
+     * @param objects the elements, each as JSON
      * @return this
      */
     public Json array(String name, List<String> objects) {

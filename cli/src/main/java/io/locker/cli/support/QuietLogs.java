@@ -12,8 +12,8 @@ import java.util.logging.SimpleFormatter;
  * A logging configuration that suppresses the library's messages about holds, because the command reports a loss
  * itself.
  *
- * <p>Java's logging makes one of these when something is logged first, which most commands never do. Loading it takes
- * longer than they do.
+ * <p>{@code java.util.logging} instantiates this class when the first message is logged. Most commands log nothing, and
+ * loading the logging framework would take longer than they run.
  */
 public final class QuietLogs {
     private static final String BY_CLASS = "java.util.logging.config.class";
@@ -29,7 +29,7 @@ public final class QuietLogs {
     /**
      * Sets the levels; called by Java's logging.
      *
-     * @throws IOException never, as nothing is read from outside
+     * @throws IOException if the settings cannot be read, which cannot happen because they are in memory
      */
     public QuietLogs() throws IOException {
         LogManager.getLogManager().readConfiguration(new ByteArrayInputStream(SETTINGS.getBytes(UTF_8)));

@@ -64,7 +64,7 @@ public final class Terminal {
      * Prints a message on its own line to standard error, prefixed with the program's name. Text from other clients,
      * such as the reason for breaking a lock, cannot control the terminal.
      *
-     * @param sentence what to say
+     * @param sentence the message
      */
     public static void say(String sentence) {
         ERR.println("locker: " + printable(sentence));
@@ -75,9 +75,9 @@ public final class Terminal {
     }
 
     /**
-     * Returns whether standard error is a terminal. Only the launcher can find out.
+     * Returns whether standard error is a terminal. Only the launcher can detect a terminal.
      *
-     * @return whether it is, as far as is known
+     * @return true if standard error is known to be a terminal
      */
     public static boolean isTerminal() {
         return Boolean.getBoolean("locker.terminal");
@@ -86,7 +86,7 @@ public final class Terminal {
     /**
      * Returns whether a line on standard error can be overwritten.
      *
-     * @return whether {@link #rewrite} makes sense
+     * @return true if {@link #rewrite} can be used
      */
     public static boolean canRewrite() {
         return isTerminal() && !"dumb".equals(System.getenv("TERM"));
@@ -112,9 +112,9 @@ public final class Terminal {
 
     /**
      * Returns whether standard output is a terminal that supports colours, and the user has not disabled them. Only the
-     * launcher can find out.
+     * launcher can detect a terminal.
      *
-     * @return whether escape sequences make sense in {@link #out}
+     * @return true if escape sequences may be written to {@link #out}
      */
     public static boolean canColour() {
         String unwanted = System.getenv("NO_COLOR");

@@ -42,8 +42,8 @@ public final class WaitAndRetryPolicy {
     /**
      * Creates a policy whose wait starts now.
      *
-     * @param longest how long to wait; null for as long as it takes
-     * @param isQuiet whether to say nothing meanwhile
+     * @param longest how long to wait; null to wait indefinitely
+     * @param isQuiet whether to suppress progress messages
      */
     public WaitAndRetryPolicy(@Nullable Duration longest, boolean isQuiet) {
         this(longest, isQuiet, ProcessorWait::nanos);
@@ -79,11 +79,12 @@ public final class WaitAndRetryPolicy {
     /**
      * Calls the backend until it responds or the deadline passes.
      *
-     * @param call what to ask; nothing is left behind when it fails
-     * @param pause what to do between two attempts
-     * @param <T> what the answer is
-     * @return the answer
-     * @throws LockException what the last attempt threw: the time is over, or the fault is not one that passes
+     * @param call the call to make; must leave nothing behind if it fails
+     * @param pause the pause between two attempts
+     * @param <T> the type of the result
+     * @return the result of the call
+     * @throws LockException if the deadline has passed or the failure is not transient; this is the exception from the
+     *     last attempt
      * @throws InterruptedException if interrupted
      */
     public <T> T retryUntilDeadline(Supplier<T> call, Pause pause) throws InterruptedException {
@@ -131,8 +132,8 @@ public final class WaitAndRetryPolicy {
     /**
      * Returns whether a failure may be transient, so that a retry can succeed without intervention.
      *
-     * @param failure what the backend or the way there failed with
-     * @return whether to go on waiting
+     * @param failure the failure of the backend or of the connection to it
+     * @return true if the command should keep waiting
      */
     public static boolean mayPass(LockException failure) {
         return failure instanceof OutcomeUnknownException
@@ -142,7 +143,7 @@ public final class WaitAndRetryPolicy {
     /**
      * Reports the reason for the delay to the user, at a limited rate.
      *
-     * @param sentence what goes on
+     * @param sentence the reason for the delay
      */
     public void tell(String sentence) {
         if (!isQuiet && System.nanoTime() - quietUntil >= 0) {

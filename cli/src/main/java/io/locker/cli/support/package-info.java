@@ -1,4 +1,4 @@
-/** What all commands share: exit codes, failures in words, durations, where the locks live. */
+/** Utilities that all commands share: exit codes, error messages, durations and the backend's address. */
 @NullMarked
 package io.locker.cli.support;
 

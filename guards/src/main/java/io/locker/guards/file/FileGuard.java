@@ -24,7 +24,7 @@ import java.util.UUID;
  * files.write("report.csv", hold, out -> out.write(after(before)));
  * }</pre>
  *
- * <h2>What it promises</h2>
+ * <h2>Guarantees</h2>
  *
  * <p>The new content is written to a temporary file and flushed to disk. Then, under an operating system lock, the
  * token is compared and stored durably, and the new content atomically replaces the old. A reader therefore sees either
@@ -43,8 +43,8 @@ import java.util.UUID;
  * <h2>Threads and failures</h2>
  *
  * <p>All methods may be called from any thread. They block for disk I/O, and wait at most ten seconds for other writers
- * in the same directory. After an {@link IOException} the file is unchanged, unless the last step failed, which flushes
- * the directory to disk. Repeating the write is safe in either case.
+ * in the same directory. After an {@link IOException} the file is unchanged, unless the failure occurred in the last
+ * step, flushing the directory to disk. Repeating the write is safe in either case.
  */
 public final class FileGuard {
     /** The subdirectory that contains the tokens and locks. It must not be deleted while locks are in use. */
@@ -77,10 +77,10 @@ public final class FileGuard {
      * @param file the name of the file in the directory
      * @param hold the hold of the lock that protects it, which must not be shared. The guard checks only its token, not
      *     its validity
-     * @param content writes the content, before any lock of the guard is taken
+     * @param content the callback that writes the content; called before the guard takes any of its own locks
      * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed
-     * @throws IllegalArgumentException if the name is not that of a file in this directory, or as
-     *     {@link Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the name does not denote a file in this directory, or {@link Offer#of(String,
+     *     Hold)} rejects the name or the hold
      * @throws IOException if an I/O error occurs, or {@code content} throws it
      */
     public void write(String file, Hold hold, Content content) throws IOException {
@@ -91,9 +91,9 @@ public final class FileGuard {
      * Replaces or creates a file, using a token that was received from elsewhere.
      *
      * @param offer the name of the file, and the token
-     * @param content writes the content, before any lock of the guard is taken
+     * @param content the callback that writes the content; called before the guard takes any of its own locks
      * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed
-     * @throws IllegalArgumentException if the name is not that of a file in this directory
+     * @throws IllegalArgumentException if the name does not denote a file in this directory
      * @throws IOException if an I/O error occurs, or {@code content} throws it
      */
     public void write(Offer offer, Content content) throws IOException {
@@ -127,8 +127,8 @@ public final class FileGuard {
      *     its validity
      * @return whether the file existed
      * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed
-     * @throws IllegalArgumentException if the name is not that of a file in this directory, or as
-     *     {@link Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the name does not denote a file in this directory, or {@link Offer#of(String,
+     *     Hold)} rejects the name or the hold
      * @throws IOException if an I/O error occurs
      */
     public boolean delete(String file, Hold hold) throws IOException {
@@ -150,9 +150,9 @@ public final class FileGuard {
      *     its validity
      * @return the content; empty if there is no such file
      * @throws StaleTokenException if a later holder has accessed the resource
-     * @throws IllegalArgumentException if the name is not that of a file in this directory, or as
-     *     {@link Offer#of(String, Hold)}
-     * @throws IOException if it cannot be read
+     * @throws IllegalArgumentException if the name does not denote a file in this directory, or {@link Offer#of(String,
+     *     Hold)} rejects the name or the hold
+     * @throws IOException if an I/O error occurs
      */
     public Optional<byte[]> read(String file, Hold hold) throws IOException {
         Offer offer = Offer.of(file, hold);
@@ -176,8 +176,8 @@ public final class FileGuard {
      * hold, such as 30 days.
      *
      * @param olderThan the minimum time since the token was last raised, on this machine's clock; at least one second
-     * @return how many files were forgotten; the files themselves are not touched
-     * @throws IOException if something could not be read or written; a retry is safe
+     * @return the number of files forgotten; the files themselves are not touched
+     * @throws IOException if an I/O error occurs; a retry is safe
      */
     public int cleanUp(Duration olderThan) throws IOException {
         if (olderThan.toSeconds() < 1) {

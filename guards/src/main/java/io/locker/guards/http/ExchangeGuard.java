@@ -30,8 +30,8 @@ public final class ExchangeGuard extends Filter {
      * Creates a filter.
      *
      * @param tokens the store of tokens
-     * @param resource returns the resource that a request changes, usually the name of the lock. Two requests that
-     *     change the same resource must get the same name, however their paths are written
+     * @param resource a function that returns the resource that a request changes, usually the name of the lock. Two
+     *     requests that change the same resource must get the same name, however their paths are written
      * @param maxWait the maximum time that a request waits for requests with earlier tokens to finish
      */
     public ExchangeGuard(TokenStore tokens, Function<HttpExchange, String> resource, Duration maxWait) {

@@ -37,7 +37,7 @@ public final class FencedHttp {
      * @param request the request
      * @param hold the hold under which the request changes the resource; must not be shared
      * @return the same builder
-     * @throws IllegalArgumentException as for {@link Offer#of(Hold)}
+     * @throws IllegalArgumentException if the hold is shared; see {@link Offer#of(Hold)}
      */
     public static HttpRequest.Builder show(HttpRequest.Builder request, Hold hold) {
         return request.setHeader(HEADER, Offer.of(hold).token().toString());
@@ -48,14 +48,14 @@ public final class FencedHttp {
      *
      * @param client the client to send with
      * @param request the request, to which the token is added
-     * @param hold the hold of the lock that protects what is changed; must not be shared
+     * @param hold the hold of the lock that protects the resource; must not be shared
      * @param body the handler for the response body
      * @param <T> the type of the response body
      * @return the response, unless the guard rejected the request
      * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed
-     * @throws IllegalArgumentException as for {@link Offer#of(Hold)}
+     * @throws IllegalArgumentException if the hold is shared; see {@link Offer#of(Hold)}
      * @throws IOException if no response arrived; the change may have been made, or may be made later. The guard
-     *     accepts a repetition under the same hold, but the service itself may not
+     *     accepts a retry under the same hold, but the service itself may not
      * @throws InterruptedException if interrupted while waiting for the response; the outcome is unknown, as for an
      *     {@link IOException}
      */

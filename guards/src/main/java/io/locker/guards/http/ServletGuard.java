@@ -25,18 +25,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Requests are treated as follows:
  *
  * <table>
- * <caption>Requests and answers</caption>
- * <tr><th>The request</th><th>is</th></tr>
- * <tr><td>changes something, with a token not lower than any seen</td><td>handled, after all that came with lower
- *     tokens have been handled</td></tr>
- * <tr><td>has a token lower than one seen</td><td>answered 412, with the greatest token seen in the header
+ * <caption>Requests and responses</caption>
+ * <tr><th>Request</th><th>Outcome</th></tr>
+ * <tr><td>modifies the resource, with a token not lower than any seen</td><td>handled, after all requests with lower
+ * tokens have been handled</td></tr>
+ * <tr><td>has a token lower than one seen</td><td>status 412, with the greatest token seen in the header
  *     {@value FencedHttp#HEADER}</td></tr>
- * <tr><td>changes something, without a token</td><td>answered 428</td></tr>
- * <tr><td>has a malformed token or an invalid resource name</td><td>answered 400</td></tr>
- * <tr><td>waits longer than it may, or the tokens cannot be looked up</td><td>answered 503</td></tr>
+ * <tr><td>modifies the resource, without a token</td><td>status 428</td></tr>
+ * <tr><td>has a malformed token or an invalid resource name</td><td>status 400</td></tr>
+ * <tr><td>exceeds the maximum wait, or the tokens cannot be looked up</td><td>status 503</td></tr>
  * <tr><td>GET, HEAD, OPTIONS or TRACE without a token</td><td>handled</td></tr>
- * <tr><td>GET, HEAD, OPTIONS or TRACE with a token</td><td>treated like a change: the holder shows its token before it
- *     decides by what it reads</td></tr>
+ * <tr><td>GET, HEAD, OPTIONS or TRACE with a token</td><td>treated like a modification, so that a holder can present
+ * its token before it acts on what it reads</td></tr>
  * </table>
  *
  * <p>A {@link StaleTokenException} that the handler throws, from a guard at the resource that it writes to, also
@@ -44,12 +44,12 @@ import org.jspecify.annotations.Nullable;
  * and this filter then only avoids wasted work.
  *
  * <p>Error responses are problem details ({@code application/problem+json}). Any client can send any token, even one so
- * great that all holders are rejected, so put authentication before this filter.
+ * large that all holders are rejected, so put authentication before this filter.
  *
  * <p>A request counts as handled when the chain returns, or when asynchronous handling is complete; the filter supports
- * it. The container also completes a request at its timeout or after an error, and does not stop the handler's thread.
- * That thread can then write after a later holder, unless the write itself checks the token. May be used by any number
- * of threads.
+ * asynchronous requests. The container also completes a request at its timeout or after an error, and does not stop the
+ * handler's thread. That thread can then write after a later holder, unless the write itself checks the token. This
+ * class is thread-safe.
  */
 public final class ServletGuard implements Filter {
     private final RequestGuard gatekeeper;
@@ -62,8 +62,8 @@ public final class ServletGuard implements Filter {
      * Creates a filter.
      *
      * @param tokens the store of tokens
-     * @param resource returns the resource that a request changes, usually the name of the lock. Two requests that
-     *     change the same resource must get the same name, however their paths are written
+     * @param resource a function that returns the resource that a request changes, usually the name of the lock. Two
+     *     requests that change the same resource must get the same name, however their paths are written
      * @param maxWait the maximum time that a request waits for requests with earlier tokens to finish
      */
     public ServletGuard(TokenStore tokens, Function<HttpServletRequest, String> resource, Duration maxWait) {

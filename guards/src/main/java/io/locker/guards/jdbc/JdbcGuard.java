@@ -23,7 +23,7 @@ import javax.sql.DataSource;
  * connection.commit();
  * }</pre>
  *
- * <h2>What it promises</h2>
+ * <h2>Guarantees</h2>
  *
  * <ul>
  *   <li><b>No older token after a newer one.</b> Of two transactions that checked the same resource, the one with the
@@ -35,25 +35,25 @@ import javax.sql.DataSource;
  *       token is still never accepted.
  * </ul>
  *
- * <p>This requires that every writer of the resource checks, in the same database, and that a resource is always
- * checked with holds of the same lock. A transaction may check several resources; such transactions should check them
- * in the same order, or the database will report deadlocks. All locks of one table must come from one store, because
- * all rows share one floor.
+ * <p>This requires that every writer of the resource performs the check in the same database, and that a resource is
+ * always checked with holds of the same lock. A transaction may check several resources; such transactions should check
+ * them in the same order, or the database will report deadlocks. All locks of one table must come from one store,
+ * because all rows share one floor.
  *
  * <h2>Databases and isolation</h2>
  *
  * <p>PostgreSQL, MariaDB (and MySQL with the same SQL, untested), SQLite and H2 are supported, and detected from the
  * connection. Any isolation level works. With {@code READ COMMITTED} a check waits for the previous one and then
- * continues. With {@code REPEATABLE READ} or {@code SERIALIZABLE} the database may refuse instead with SQLSTATE 40001
- * once the other has committed, as it may refuse any change: nothing was done, the transaction is rolled back and may
- * be repeated from its beginning as long as the hold is valid. A check reports MariaDB's error 1020 with that state
- * too. On SQLite the check must be the first statement of its transaction.
+ * continues. With {@code REPEATABLE READ} or {@code SERIALIZABLE} the check, like any update, may instead fail with
+ * SQLSTATE 40001 once the other transaction has committed. Nothing was changed: the transaction is rolled back, and may
+ * be retried from the start as long as the hold is valid. A check reports MariaDB's error 1020 with that state too. On
+ * SQLite the check must be the first statement of its transaction.
  *
  * <h2>Failures</h2>
  *
- * <p>A {@link StaleTokenException} means that nothing was changed by the check: the caller rolls back and stops. An
+ * <p>A {@link StaleTokenException} means that nothing was changed by the check: the caller must roll back and stop. An
  * {@link SQLException} is propagated unchanged; the transaction cannot be committed, so nothing was changed, and it may
- * be repeated. Immutable; may be used by any number of threads and connections.
+ * be retried. Instances are immutable, and may be used with any number of threads and connections.
  */
 public final class JdbcGuard {
     /** The default name of the table. */
@@ -114,14 +114,15 @@ public final class JdbcGuard {
      * Checks that a holder may change a resource in the current transaction. Call this method before the transaction
      * reads or writes the resource. It waits for running transactions that have checked the same resource.
      *
-     * @param connection a connection in a transaction: not in auto-commit mode
+     * @param connection a connection with auto-commit disabled
      * @param resource the name of the resource to change; usually the name of the lock
      * @param hold the hold of the lock, which must not be shared. The guard checks only its token, not its validity
-     * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed, and the caller
-     *     rolls back
+     * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed, and the caller must
+     *     roll back
      * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
-     * @throws IllegalArgumentException as for {@link Offer#of(String, Hold)}
-     * @throws SQLException if the database failed or refused; the caller rolls back, and may repeat the transaction
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
+     *     Offer#of(String, Hold)}
+     * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
      */
     public void check(Connection connection, String resource, Hold hold) throws SQLException {
         check(connection, Offer.of(resource, hold));
@@ -131,12 +132,12 @@ public final class JdbcGuard {
      * Checks that a writer may change a resource in the current transaction, using a token that was received from
      * elsewhere, such as a request.
      *
-     * @param connection a connection in a transaction: not in auto-commit mode
+     * @param connection a connection with auto-commit disabled
      * @param offer the resource and the token
-     * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed, and the caller
-     *     rolls back
+     * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed, and the caller must
+     *     roll back
      * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
-     * @throws SQLException if the database failed or refused; the caller rolls back, and may repeat the transaction
+     * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
      */
     public void check(Connection connection, Offer offer) throws SQLException {
         check(connection, offer, 0);
@@ -157,7 +158,7 @@ public final class JdbcGuard {
      * @param connection a connection
      * @param resource the resource
      * @return the token; empty if the resource is not known
-     * @throws SQLException if the database failed
+     * @throws SQLException if a database error occurs
      */
     public Optional<FencingToken> seen(Connection connection, String resource) throws SQLException {
         OptionalLong seen = new GuardTable(connection, table, 0).seen(resource);
@@ -167,18 +168,21 @@ public final class JdbcGuard {
     /**
      * Returns a data source whose connections check the token of a hold automatically.
      *
-     * <p>Each transaction checks before its first statement, so that nothing is read that could still be changed, and
-     * again right before its commit, whatever the statements in between did. A refusal rolls the transaction back.
-     * Outside a transaction, in auto-commit mode, every statement is refused with an {@link SQLException}.
+     * <p>The token is checked before the first statement of each transaction, so that it reads no data that could still
+     * change, and again just before the commit, regardless of what the statements in between did. A failed check rolls
+     * the transaction back. Outside a transaction, in auto-commit mode, every statement is refused with an {@link
+     * SQLException}.
      *
-     * <p>The guard does not see a transaction end without {@link Connection#commit()}, for example by a {@code COMMIT}
-     * statement, nor any use of an unwrapped connection. {@link PostgresTrigger} cannot be bypassed in those ways.
+     * <p>The guard cannot detect a transaction that ends without {@link Connection#commit()}, for example by a {@code
+     * COMMIT} statement, nor any use of an unwrapped connection. {@link PostgresTrigger} cannot be bypassed in those
+     * ways.
      *
      * @param connections the source of connections; any number may be open at a time
      * @param resource the name of the resource to change; usually the name of the lock
      * @param hold the hold for which the connections are used; must not be shared
      * @return a view for this hold alone; it is cheap, need not be closed, and may be used by any thread
-     * @throws IllegalArgumentException as for {@link Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
+     *     Offer#of(String, Hold)}
      */
     public DataSource guard(DataSource connections, String resource, Hold hold) {
         return new GuardedDataSource(connections, this, Offer.of(resource, hold));
@@ -191,8 +195,9 @@ public final class JdbcGuard {
      * @param connection the connection; closed by closing the view
      * @param resource the name of the resource to change; usually the name of the lock
      * @param hold the hold for which the connection is used; must not be shared
-     * @return a view
-     * @throws IllegalArgumentException as for {@link Offer#of(String, Hold)}
+     * @return the guarded view of the connection
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
+     *     Offer#of(String, Hold)}
      */
     public Connection guard(Connection connection, String resource, Hold hold) {
         return GuardedConnection.of(connection, this, Offer.of(resource, hold));
@@ -206,10 +211,12 @@ public final class JdbcGuard {
      * no row. With tokens from one store, that affects only a hold older than {@code olderThan}, so choose an age
      * longer than any hold and any transaction, such as 30 days.
      *
-     * @param connections the source of one connection; each transaction removes up to 100 resources
+     * @param connections the data source, from which one connection is borrowed; each transaction removes up to 100
+     *     resources
      * @param olderThan the minimum time since the last check, on the database's clock; at least one second
-     * @return the number of resources found
-     * @throws SQLException if the database failed or refused; those removed before stay removed, and a retry is safe
+     * @return the number of unused resources found
+     * @throws SQLException if a database error occurs; resources that were already removed stay removed, and a retry is
+     *     safe
      */
     public int cleanUp(DataSource connections, Duration olderThan) throws SQLException {
         long seconds = olderThan.toSeconds();

@@ -44,7 +44,7 @@ import javax.sql.DataSource;
  * arrives; {@link #cleanUp} does the same for unused merge points. An operation is therefore applied twice only if its
  * client was paused for longer than that while the operation was pending.
  *
- * <p>Immutable; may be used by any number of threads.
+ * <p>Instances are immutable and thread-safe.
  */
 public final class JdbcMergeGuard {
     /** The default name of the table. */
@@ -122,12 +122,12 @@ public final class JdbcMergeGuard {
     /**
      * Returns the worker for a merge point. The resource that it guards has the same name as the merge point.
      *
-     * @param connections the source of one connection per batch
-     * @param work applies the operations that have not been applied yet
+     * @param connections the data source, from which one connection is borrowed per batch
+     * @param work the callback that applies the operations that have not been applied yet
      * @param <O> the type of the operations
      * @param <R> the type of the results
      * @return the worker. It throws an {@link OutcomeUnknownException} if a batch failed, and the guard cannot tell
-     *     whether this or another holder has applied it. The cause says why, for example that the token is stale
+     *     whether this or another holder has applied it. The exception's cause gives the reason, such as a stale token
      */
     public <O, R> MergePoint.Worker<O, R> worker(DataSource connections, Work<O, R> work) {
         return batch -> apply(connections, batch, work);
@@ -236,11 +236,11 @@ public final class JdbcMergeGuard {
     /**
      * Removes the stored outcomes of inactive clients, at all merge points.
      *
-     * @param connections the source of one connection
-     * @param olderThan the minimum time of inactivity, on the database's clock; at least one second. Choose it longer
-     *     than any process can be paused, such as {@value #DAYS} days
-     * @return how many rows were removed
-     * @throws SQLException if the database failed or refused; nothing was removed, and a retry is safe
+     * @param connections the data source, from which one connection is borrowed
+     * @param olderThan the minimum time of inactivity, on the database's clock; at least one second. It should exceed
+     *     the longest possible pause of a process, such as {@value #DAYS} days
+     * @return the number of rows removed
+     * @throws SQLException if a database error occurs; nothing was removed, and a retry is safe
      */
     public int cleanUp(DataSource connections, Duration olderThan) throws SQLException {
         long seconds = olderThan.toSeconds();

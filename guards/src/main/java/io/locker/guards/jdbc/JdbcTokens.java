@@ -46,7 +46,7 @@ public final class JdbcTokens implements TokenStore {
      * @param offer the resource and the token
      * @param atMost the maximum wait, rounded up to seconds, if the driver supports statement timeouts; the wait cannot
      *     be interrupted
-     * @return the stay, to be closed when the work is done; empty if the wait timed out
+     * @return the admission, which the caller must close when the work is done; empty if the wait timed out
      */
     @Override
     public Optional<Stay> enter(Offer offer, Duration atMost) {

@@ -15,14 +15,15 @@ import java.util.regex.Pattern;
  * A PostgreSQL trigger that rejects every change to a table unless the transaction has presented a token that is not
  * stale. This includes manual changes, and changes by a program that forgot to check.
  *
- * <p>A transaction shows its token by {@link JdbcGuard#check}, by {@link #show}, or in SQL:
+ * <p>A transaction presents its token with {@link JdbcGuard#check}, with {@link #show}, or in SQL:
  *
  * <pre>{@code
  * set local locker.token = '1838548192777216000';
  * }</pre>
  *
- * <p>The trigger uses the token that was shown last. A transaction under several locks must show the right one again
- * before it changes the rows of each. Otherwise a resource gets the token of another lock, and refuses its own holder.
+ * <p>The trigger uses the token that was presented last. A transaction under several locks must present the matching
+ * token again before it changes the rows that each lock protects. Otherwise a resource gets the token of another lock,
+ * and rejects its rightful holder.
  *
  * <p>The trigger compares and raises the same rows as {@link JdbcGuard}. It does not replace the check at the beginning
  * of a transaction: it fires only with the first change, so what was read before may be out of date. Only the owner of
@@ -52,8 +53,9 @@ public final class PostgresTrigger {
      * Returns the statements that install the trigger on a table. They may be run again, even with another resource.
      * The guard's table must be named {@value JdbcGuard#TABLE}, and must already exist in the same schema.
      *
-     * <p>If the table has partitions, each is guarded, and cannot be truncated by itself. Those that are added later
-     * are guarded against that only if a superuser ran the statements; otherwise run them again after each.
+     * <p>If the table has partitions, each is guarded, and cannot be truncated by itself. Partitions that are added
+     * later are protected from truncation only if a superuser ran the statements; otherwise, run the statements again
+     * after adding a partition.
      *
      * @param table the table to protect; lower-case letters, digits and underscores
      * @param resource an SQL expression for the resource that guards a row {@code r}, such as {@code 'orders/' ||
@@ -84,12 +86,12 @@ public final class PostgresTrigger {
 
     /**
      * Presents a token to the triggers for the rest of the current transaction, without checking it first. This is for
-     * a role that may not use the guard's table. A token shown later replaces an earlier one.
+     * a role that may not use the guard's table. A token presented later replaces an earlier one.
      *
-     * @param connection a connection in a transaction: not in auto-commit mode
+     * @param connection a connection with auto-commit disabled
      * @param token the token of the hold
      * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
-     * @throws SQLException if the database failed; nothing was changed
+     * @throws SQLException if a database error occurs; nothing was changed
      */
     public static void show(Connection connection, FencingToken token) throws SQLException {
         if (connection.getAutoCommit()) {

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /**
  * A single command or a script that runs in Redis together with the token check. Reads should be guarded too: a holder
- * that decides by what it reads must show its token with the read.
+ * that acts on what it reads must present its token with the read.
  */
 public final class RedisCommand {
     private static final String ONE = "return redis.call(ARGV[1], KEYS[1], unpack(ARGV, 2))";
@@ -72,7 +72,8 @@ public final class RedisCommand {
      * starting at 1, and may return any value. This method computes a digest, so keep the result and reuse it through
      * {@link #with}.
      *
-     * @param body Lua, as it would be given to {@code EVAL}; must be part of the program, never built from input
+     * @param body the Lua source, as it would be passed to {@code EVAL}; must be part of the program, never built from
+     *     input
      * @return the command, without keys and arguments
      */
     public static RedisCommand script(String body) {
@@ -82,7 +83,7 @@ public final class RedisCommand {
     /**
      * Returns a copy of this command with the given keys and arguments.
      *
-     * @param keys the keys; in a cluster all in the slot of the resource
+     * @param keys the keys; in a cluster, all must be in the slot of the resource
      * @param arguments the arguments
      * @return a command with the same body
      */

@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
  * guard.run("order:42", hold, RedisCommand.of("HSET", "order:42", "state", "shipped"));
  * }</pre>
  *
- * <h2>What it promises</h2>
+ * <h2>Guarantees</h2>
  *
  * <ul>
  *   <li><b>No older token after a newer one.</b> The command runs only if no greater token was seen for the resource.
  *       Tokens are compared as decimal digits, because numbers in Lua are exact only below 2<sup>53</sup>.
- *   <li><b>As durable as what it guards.</b> Token and change are made by one script, so they are replicated, lost in a
- *       failover or kept together: if the change of a later holder is lost, an earlier holder may be accepted, and sees
- *       the data from before that change.
+ *   <li><b>As durable as what it guards.</b> One script stores the token and makes the change, so the two are
+ *       replicated together, and a failover keeps or loses both. If the change of a later holder is lost, an earlier
+ *       holder may be accepted, and sees the data from before that change.
  *   <li><b>Bounded.</b> A resource is a field of a hash and of a sorted set. Resources that have not been used recently
  *       are forgotten two at a time, with every command in the same slot. The greatest token forgotten is the floor of
  *       the slot: an unknown resource rejects tokens below it, so an older token is still never accepted. At most two
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <h2>Threads and failures</h2>
  *
  * <p>Instances are immutable, and thread-safe if the client is. The client's exceptions are propagated. If no response
- * arrived, the command may have run; the guard accepts a repetition under the same hold. Like any Redis script, a
+ * arrived, the command may have run; the guard accepts a retry under the same hold. Like any Redis script, a
  * command that fails halfway keeps the changes that it has already made.
  *
  * <p>The client must not send a script again by itself, as Lettuce does after a lost connection unless
@@ -79,7 +79,7 @@ public final class RedisGuard {
     /**
      * Creates a guard whose keys begin with {@value #PREFIX}, and which forgets resources after 30 days. No I/O.
      *
-     * @param client runs a script
+     * @param client the Redis client that runs the scripts
      */
     public RedisGuard(Scripts client) {
         this(client, PREFIX, KEEP);
@@ -88,11 +88,12 @@ public final class RedisGuard {
     /**
      * Creates a guard. No I/O.
      *
-     * @param client runs a script
+     * @param client the Redis client that runs the scripts
      * @param prefix the prefix of the guard's keys, for example one per lock store; must not contain braces
-     * @param keep how long a resource is remembered after the last command, by the clock of Redis; must be longer than
-     *     any hold. A valid holder that is older is rejected needlessly when it accesses a resource for the first time
-     * @throws IllegalArgumentException if the prefix has braces or the time is shorter than a second
+     * @param keep how long a resource is remembered after the last command, on the Redis server's clock; must be longer
+     *     than any hold. A valid holder that is older is rejected needlessly when it accesses a resource for the first
+     *     time
+     * @throws IllegalArgumentException if the prefix contains braces, or {@code keep} is less than one second
      */
     public RedisGuard(Scripts client, String prefix, Duration keep) {
         if (prefix.contains("{") || prefix.contains("}")) {
@@ -112,9 +113,10 @@ public final class RedisGuard {
      * @param resource the name of the resource to read or change
      * @param hold the hold of the lock, which must not be shared. The guard checks only its token, not its validity
      * @param command the command to run
-     * @return what the command returned, as the client gives it; null if that is nil
+     * @return the result of the command, as the client returns it; null if the result is nil
      * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed
-     * @throws IllegalArgumentException as for {@link Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
+     *     Offer#of(String, Hold)}
      */
     public @Nullable Object run(String resource, Hold hold, RedisCommand command) {
         return run(Offer.of(resource, hold), command);
@@ -125,7 +127,7 @@ public final class RedisGuard {
      *
      * @param offer the resource and the token
      * @param command the command to run
-     * @return what the command returned, as the client gives it; null if that is nil
+     * @return the result of the command, as the client returns it; null if the result is nil
      * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed
      */
     public @Nullable Object run(Offer offer, RedisCommand command) {
@@ -138,7 +140,8 @@ public final class RedisGuard {
      * @param resource the name of the resource to read or change
      * @param hold the hold of the lock; must not be shared
      * @throws StaleTokenException if a later holder has accessed the resource
-     * @throws IllegalArgumentException as for {@link Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
+     *     Offer#of(String, Hold)}
      */
     public void show(String resource, Hold hold) {
         Object unused = run(Offer.of(resource, hold), NOTHING);
@@ -167,7 +170,7 @@ public final class RedisGuard {
      *
      * @param offer the offer for which the script was created
      * @param answer the response, as the client returns it
-     * @return what the command returned; null if that is nil
+     * @return the result of the command; null if the result is nil
      * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed
      * @throws IllegalArgumentException if the value is not a response to such a script
      */
@@ -190,7 +193,7 @@ public final class RedisGuard {
      * slots. Runs one script for each of the 16,384 slots, which takes a few seconds. It is not needed for safety, nor
      * to bound memory while the guard is in use.
      *
-     * @return how many resources were forgotten
+     * @return the number of resources forgotten
      */
     public int cleanUp() {
         int forgotten = 0;

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * @param text the script
  * @param sha the SHA-1 digest of the text in hexadecimal digits
- * @param keys the keys, all in one slot if the command's are
+ * @param keys the keys, which are all in one slot if the command's keys are
  * @param arguments the arguments
  */
 public record RedisScript(String text, String sha, List<String> keys, List<String> arguments) {
@@ -22,7 +22,7 @@ public record RedisScript(String text, String sha, List<String> keys, List<Strin
      *
      * @param text the script
      * @param sha the SHA-1 digest of the text in hexadecimal digits
-     * @param keys the keys, all in one slot if the command's are
+     * @param keys the keys, which are all in one slot if the command's keys are
      * @param arguments the arguments
      */
     public RedisScript {

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Records the meters {@code locker.acquire.duration}, {@code locker.hold.duration}, {@code locker.waiting},
- * {@code locker.held}, {@code locker.handovers} and {@code locker.lost}. Their tag {@code lock} is the template of the
- * name: {@code unnamed} if there is none, and {@code other} once there are 200.
+ * {@code locker.held}, {@code locker.handovers} and {@code locker.lost}. Their {@code lock} tag is the lock's name
+ * template, {@code unnamed} if it has none, or {@code other} for new templates once 200 are in use.
  *
  * <p>Create one for each registry, and {@linkplain Locker#addObserver add it} to any number of clients.
  */

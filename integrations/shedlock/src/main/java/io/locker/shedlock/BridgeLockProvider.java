@@ -18,7 +18,7 @@ public final class BridgeLockProvider implements ExtensibleLockProvider {
     private final LockProvider newProvider;
 
     /**
-     * Creates a provider from two others. Its locks can be extended if theirs can.
+     * Creates a provider from two others. Its locks can be extended if the locks of both providers can.
      *
      * @param oldProvider the provider that is being replaced
      * @param newProvider the replacement, such as a {@link LockerLockProvider}

@@ -22,9 +22,9 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * the client. {@link #withFastRecovery()} trades that for an earlier takeover after a crash. Failures of the backend
  * are thrown as Locker's {@link LockException}.
  *
- * <p>Without the capability {@code STORE_TIME}, the instances' wall clocks decide after a close and beyond the first
- * {@code lockAtMostFor}. If the backend also lacks {@code FIFO}, a close frees the lock, and an extension does not
- * lengthen the pause that a job survives.
+ * <p>Without the capability {@code STORE_TIME}, expiry depends on the instances' wall clocks once the client is closed
+ * or the first {@code lockAtMostFor} has elapsed. If the backend also lacks {@code FIFO}, closing the client releases
+ * the lock, and an extension does not lengthen the pause that a job survives.
  */
 public final class LockerLockProvider implements ExtensibleLockProvider {
 
@@ -45,8 +45,8 @@ public final class LockerLockProvider implements ExtensibleLockProvider {
      * Creates a provider whose jobs can be distinguished in metrics.
      *
      * @param locker the client; the provider does not close it
-     * @param nameTemplates returns the {@linkplain AcquireOptions#nameTemplate(String) template} for a job's name;
-     *     {@code name -> name} is enough if no name contains a key
+     * @param nameTemplates a function that returns the {@linkplain AcquireOptions#nameTemplate(String) template} for a
+     *     job's name; {@code name -> name} is enough if no name contains a key
      */
     public LockerLockProvider(Locker locker, UnaryOperator<String> nameTemplates) {
         this(locker, nameTemplates, false);
@@ -60,7 +60,7 @@ public final class LockerLockProvider implements ExtensibleLockProvider {
 
     /**
      * Returns a provider whose locks have the client's lease. The lock of a crashed job is then free after that lease,
-     * but a longer pause or outage lets a second instance start a job that still runs.
+     * but a longer pause or outage lets a second instance start a job that is still running.
      *
      * @return a modified copy
      */

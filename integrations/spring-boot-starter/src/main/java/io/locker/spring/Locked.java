@@ -17,11 +17,13 @@ import org.springframework.aot.hint.annotation.Reflective;
  *
  * <ul>
  *   <li>The lock is taken before the method's transaction begins. It is released after that transaction, or the
- *       caller's, has ended. A loss before the commit rolls the transaction back.
- *   <li>With {@code @Async}, the task's thread takes it. If the method returns a {@code CompletionStage}, the lock is
- *       held until that completes. A {@code Mono} or {@code Flux} takes it for each subscription, without blocking.
+ *       caller's, has ended. If the hold is lost before the commit, the transaction is rolled back.
+ *   <li>With {@code @Async}, the task's thread takes the lock. If the method returns a {@code CompletionStage}, the
+ *       lock is held until that completes. A {@code Mono} or {@code Flux} takes it for each subscription, without
+ *       blocking.
  *   <li>If the hold is lost, the call ends with a {@link LockLostException}. A future or a subscription is cancelled; a
- *       thread is interrupted only with {@link #interruptOnLoss()}; other long work should call {@link Hold#check()}.
+ *       thread is interrupted only with {@link #interruptOnLoss()}; other long-running work should call {@link
+ *       Hold#check()}.
  *   <li>A parameter of type {@link Hold} or {@link FencingToken} receives this call's hold or token, whatever the
  *       caller passes.
  *   <li>A thread that holds the lock through this annotation re-enters under the same hold. A subscription does not.

@@ -62,8 +62,8 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     /**
      * Creates the post-processor.
      *
-     * @param beans provides a {@link Locker} and a {@link CurrentHolds}
-     * @param environment resolves placeholders
+     * @param beans the bean factory, which provides a {@link Locker} and a {@link CurrentHolds}
+     * @param environment the environment that resolves placeholders
      */
     public LockedPostProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;

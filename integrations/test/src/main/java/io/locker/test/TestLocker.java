@@ -76,7 +76,7 @@ public final class TestLocker implements AutoCloseable {
 
     /**
      * Breaks a lock, as an operator would. The holds that the code under test has on it are invalid when this returns.
-     * This is a request of {@link #locker()}, so it is delayed and refused like the others.
+     * The request goes through {@link #locker()}, so it is delayed and refused like the others.
      *
      * @param name the lock
      */

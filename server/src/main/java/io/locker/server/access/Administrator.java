@@ -25,8 +25,8 @@ public final class Administrator {
     /**
      * Writes an action of this client to the audit log.
      *
-     * @param action what the client asked for
-     * @param outcome how that ended
+     * @param action the action that the client requested
+     * @param outcome the outcome of the action
      * @param why the reason for a failure; empty if there is none
      */
     public void record(String action, Outcome outcome, String why) {

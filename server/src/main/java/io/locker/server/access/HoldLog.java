@@ -52,7 +52,7 @@ public final class HoldLog implements TableObserver, AutoCloseable {
     /**
      * Creates the log.
      *
-     * @param out receives each line; may block
+     * @param out the consumer that receives each line; may block
      * @param clock the time of day in microseconds, for timestamps
      */
     public HoldLog(Consumer<String> out, LongSupplier clock) {

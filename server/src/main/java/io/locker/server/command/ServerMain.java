@@ -18,8 +18,9 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The entry point of {@code locker server}, which runs one node until the node is stopped or fails.
  *
- * <p>Ends with 78 when a setting makes no sense, 69 when a port or the data cannot be used, and 70 when the node
- * failed. Told to end by a signal, it lets another node lead before. Ends with 3 at once when its memory is used up.
+ * <p>The exit code is 78 if a setting is invalid, 69 if a port or the data cannot be used, and 70 if the node failed.
+ * On a termination signal, the node transfers leadership before it stops. If it runs out of memory, it exits
+ * immediately with code 3.
  */
 public final class ServerMain {
     static final int UNAVAILABLE = 69;
@@ -38,7 +39,7 @@ public final class ServerMain {
     /**
      * Runs a node.
      *
-     * @param words settings
+     * @param words the command-line arguments
      */
     public static void main(String[] words) {
         int code = FAILED;

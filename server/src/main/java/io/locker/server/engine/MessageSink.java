@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The transport's channel to one client. Called by one thread at a time, and must not block: it buffers and counts what
- * the client does not read at once.
+ * The transport's channel to one client. Called by one thread at a time, and must not block: it buffers and counts any
+ * data that the client does not read immediately.
  */
 public interface MessageSink {
 

@@ -16,7 +16,7 @@ public final class NodeDataSalvage implements LogStateMachine {
     /**
      * Reads the data of a node.
      *
-     * @param log loads and applies all data to a state machine, and returns the last term
+     * @param log a function that loads and applies all data to a state machine, and returns the last term
      * @return the table, marked so that tokens are raised
      * @throws LogException if the data are empty or unreadable
      */

@@ -23,8 +23,8 @@ public final class SerialQueue<T> {
     /**
      * Creates an empty queue.
      *
-     * @param handler handles one item
-     * @param afterwards runs whenever the queue has been drained
+     * @param handler the handler for each item
+     * @param afterwards the action to run whenever the queue has been drained
      */
     public SerialQueue(Consumer<T> handler, Runnable afterwards) {
         this.handler = handler;

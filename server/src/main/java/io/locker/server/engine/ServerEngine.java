@@ -73,7 +73,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
      * Starts a node.
      *
      * @param settings the engine's settings
-     * @param opener opens the replicated log
+     * @param opener the function that opens the replicated log
      * @param time the monotonic clock
      * @param clock the time of day in microseconds; read once whenever this node becomes the leader
      * @throws LogException if the log cannot be opened
@@ -159,7 +159,8 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     /**
      * Sets the receiver of the claims' waiting times.
      *
-     * @param histogram receives nanoseconds; must be quick, because it blocks the node
+     * @param histogram the receiver of each waiting time in nanoseconds; must return quickly, because it blocks the
+     *     node
      */
     public void recordWaitsTo(LongConsumer histogram) {
         submit(() -> core.waits().recordTo(histogram));
@@ -168,7 +169,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     /**
      * Adds an observer of the table.
      *
-     * @param observer sees each command while this node leads
+     * @param observer the observer, which is notified of each command while this node leads
      */
     public void observe(TableObserver observer) {
         submit(() -> core.observe(observer));

@@ -3,8 +3,8 @@ package io.locker.server.engine;
 /**
  * The result of one scan of the lock table.
  *
- * @param waiters claims that wait, once for each lock that they wait for
- * @param longestQueue the most claims that wait for one lock
+ * @param waiters the number of waiting claims, each counted once for every lock that it waits for
+ * @param longestQueue the length of the longest queue of any lock
  * @param oldestHoldMicros the age of the oldest hold
  * @param bytes an estimate of the heap that the table takes
  */

@@ -49,7 +49,7 @@ public final class GroupCache implements AutoCloseable {
      * Starts polling a directory.
      *
      * @param source the directory and the groups
-     * @param onChange runs on a dedicated thread when the members may have changed
+     * @param onChange the action to run on a dedicated thread when the members may have changed
      * @return the cache, to be closed
      */
     public static GroupCache start(GroupDirectorySettings source, Runnable onChange) {

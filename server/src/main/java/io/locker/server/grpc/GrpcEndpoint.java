@@ -79,14 +79,14 @@ public final class GrpcEndpoint implements AutoCloseable {
      * The information about nodes that clients receive.
      *
      * @param server a readable description of this node
-     * @param addresses returns the client address of a node by its name, or null if unknown
+     * @param addresses a function that returns the client address of a node by its name, or null if unknown
      */
     public record NodeDirectory(String server, Function<String, @Nullable String> addresses) {}
 
     /**
      * The components that the endpoint exposes.
      *
-     * @param admission authenticates clients
+     * @param admission the authenticator of clients
      * @param node the node
      */
     public record ServedNode(ClientAuthenticator admission, NodeAdministration node) {}
@@ -131,7 +131,7 @@ public final class GrpcEndpoint implements AutoCloseable {
      * @param behind the components to expose
      * @param settings the endpoint's settings
      * @return the endpoint, to be closed
-     * @throws BackendUnavailableException if it cannot listen there
+     * @throws BackendUnavailableException if the endpoint cannot listen on the configured address
      */
     public static GrpcEndpoint start(ServedNode behind, Settings settings) {
         GrpcEndpoint endpoint = new GrpcEndpoint(behind, settings);

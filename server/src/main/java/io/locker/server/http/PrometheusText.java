@@ -11,7 +11,7 @@ public final class PrometheusText {
      * Adds a gauge without labels.
      *
      * @param name its name
-     * @param help what it means
+     * @param help its help text
      * @param value its value
      */
     public void gauge(String name, String help, Number value) {
@@ -23,7 +23,7 @@ public final class PrometheusText {
      * Adds a counter without labels.
      *
      * @param name its name
-     * @param help what it means
+     * @param help its help text
      * @param value its value
      */
     public void counter(String name, String help, long value) {
@@ -35,8 +35,8 @@ public final class PrometheusText {
      * Adds the header of a metric, which must precede its samples.
      *
      * @param name its name
-     * @param type such as {@code histogram}
-     * @param help what it means
+     * @param type its type, such as {@code histogram}
+     * @param help its help text
      */
     public void header(String name, String type, String help) {
         out.append("# HELP ").append(name).append(' ').append(help).append('\n');

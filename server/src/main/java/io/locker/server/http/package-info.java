@@ -1,6 +1,6 @@
 /**
- * The server for every language: HTTP/1.1 with JSON, and server-sent events. Keeps nothing that the engine does not
- * know, so that a request can go to another connection or another node each time.
+ * The server for every language: HTTP/1.1 with JSON, and server-sent events. It keeps no state beyond the engine's, so
+ * each request may use a different connection or node.
  */
 @NullMarked
 package io.locker.server.http;

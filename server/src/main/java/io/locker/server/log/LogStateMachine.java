@@ -50,7 +50,7 @@ public interface LogStateMachine {
      * Replaces the state with an image, which another node may have written.
      *
      * @param in the written image
-     * @throws IOException if it cannot be read
+     * @throws IOException if the image cannot be read
      */
     void load(InputStream in) throws IOException;
 
@@ -69,7 +69,7 @@ public interface LogStateMachine {
          * Writes the image.
          *
          * @param out the destination; flushed and closed by the caller
-         * @throws IOException if it cannot be written
+         * @throws IOException if the image cannot be written
          */
         void writeTo(OutputStream out) throws IOException;
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param latest the latest term that this node knows
  * @param members the peer addresses of all nodes; exact at the leader, and taken from the settings elsewhere
  * @param applied the index of the last applied entry
- * @param waitsFor a sentence that says what this node needs before it joins the cluster; empty if it has joined
+ * @param waitsFor a sentence that describes what this node needs before it joins the cluster; empty if it has joined
  */
 public record LogStatus(String address, Term latest, List<String> members, long applied, Optional<String> waitsFor) {
     /**

@@ -222,7 +222,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
     /**
      * Opens this node's copy of a log. The node joins at once, unless its data directory is empty and other nodes may
-     * exist. It then waits until it is sure that it has lost no data; {@link #status()} says what it is waiting for.
+     * exist. It then waits until it is sure that it has lost no data; {@link #status()} reports what it is waiting for.
      *
      * @param settings the log's settings
      * @param machine the state machine; may be called before this method returns
@@ -240,7 +240,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
      * @param settings the log's settings
      * @param tls the certificates for other nodes; empty for plaintext
      * @param machine the state machine; may be called before this method returns
-     * @param fsyncs is notified of writes to disk
+     * @param fsyncs the listener that is notified of writes to disk
      * @param time the monotonic clock that times how long a single node listens before it founds a log
      * @return the log
      * @throws LogException if the directory is in use, damaged, a copy or from a later version, or the peer port cannot

@@ -38,7 +38,7 @@ public final class ListenRules {
      * @param listeners the ports
      * @param accessControl whether access control is on
      * @param insecure whether the server is explicitly allowed to listen without protection
-     * @throws IllegalArgumentException if the server must not listen there; the message says what is missing
+     * @throws IllegalArgumentException if the server must not listen there; the message describes what is missing
      */
     public static void check(List<Listener> listeners, boolean accessControl, boolean insecure) {
         for (Listener listener : listeners) {

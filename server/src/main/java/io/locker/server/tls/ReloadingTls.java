@@ -66,7 +66,7 @@ public final class ReloadingTls implements AutoCloseable {
     /**
      * Derives a value from the files, and derives it again whenever they change.
      *
-     * @param making creates the value
+     * @param making the function that creates the value
      * @param <T> the type of the derived value
      * @return a thread-safe supplier of the current value
      */

@@ -75,7 +75,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
      *
      * @param what a description of the files, for messages
      * @param files the files
-     * @param reading derives the value
+     * @param reading the function that derives the value
      * @param every the polling interval
      * @param <T> the type of the derived value
      * @return the watched files, to be closed
@@ -100,7 +100,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
     /**
      * Sets the listener for new values, replacing any earlier one.
      *
-     * @param told is called by the polling thread
+     * @param told the listener, which is called on the polling thread
      */
     public void onChange(Consumer<T> told) {
         listener = told;

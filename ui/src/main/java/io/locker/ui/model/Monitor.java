@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A monitor of one backend, shared by any number of viewers. Viewers are answered from memory. One thread reads the
- * backend in rounds of bounded size, from the first look until ten seconds after the last one. Thread-safe.
+ * backend in rounds of bounded size, from a viewer's first request until ten seconds after the last one. Thread-safe.
  */
 public final class Monitor implements AutoCloseable {
     /** The default polling interval. */

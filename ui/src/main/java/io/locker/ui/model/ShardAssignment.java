@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A shard group and the shards of each member. The backend does not know the shards that nobody owns.
+ * A shard group and the shards of each member. The backend has no record of unowned shards.
  *
  * @param name the name of the group
  * @param members its members, by name

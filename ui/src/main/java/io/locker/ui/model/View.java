@@ -66,7 +66,10 @@ public final class View {
         return new Since(nanos, false).until(lookedAt);
     }
 
-    /** Returns how long a hold or a wait has lasted. During an outage nobody knows, so it counts to the last read. */
+    /**
+     * Returns how long a hold or a wait has lasted. During an outage the current state is unknown, so the time is
+     * measured up to the last read.
+     */
     public Duration elapsed(Since since) {
         return since.until(
                 error == null ? lookedAt : overview.snapshot().readAt().orElse(lookedAt));

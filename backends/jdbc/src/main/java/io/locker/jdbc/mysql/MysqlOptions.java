@@ -18,7 +18,7 @@ import javax.sql.DataSource;
  * Locker locker = Locker.using(backend, LockerOptions.defaults());
  * }</pre>
  *
- * @param prefix the start of the names of tables and procedures; each prefix has locks of its own
+ * @param prefix the prefix of table and procedure names; each prefix has a separate set of locks
  * @param lookAgain how often a waiter reads its lock, in case a wake-up was lost
  * @param connections the maximum number of Locker's own connections for requests
  */
@@ -29,9 +29,9 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
     /**
      * Validates the components.
      *
-     * @param prefix as above
-     * @param lookAgain as above
-     * @param connections as above
+     * @param prefix the prefix of table and procedure names
+     * @param lookAgain the polling interval
+     * @param connections the maximum number of connections for requests
      * @throws IllegalArgumentException if a component is out of range
      */
     public MysqlOptions {
@@ -53,7 +53,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
     /**
      * Returns the defaults.
      *
-     * @return the prefix {@code locker}, half a second, and four connections
+     * @return options with the prefix {@code locker}, a polling interval of half a second, and four connections
      */
     public static MysqlOptions defaults() {
         return DEFAULTS;
@@ -63,7 +63,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
      * Sets the prefix of tables and procedures.
      *
      * @param prefix lower-case letters, digits and underscores
-     * @return a changed copy
+     * @return a modified copy
      */
     public MysqlOptions withPrefix(String prefix) {
         return new MysqlOptions(prefix, lookAgain, connections);
@@ -72,8 +72,8 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
     /**
      * Sets the interval at which a waiter polls its lock if no wake-up arrives.
      *
-     * @param lookAgain at least a millisecond
-     * @return a changed copy
+     * @param lookAgain the polling interval; at least one millisecond
+     * @return a modified copy
      */
     public MysqlOptions withLookAgain(Duration lookAgain) {
         return new MysqlOptions(prefix, lookAgain, connections);
@@ -82,8 +82,8 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
     /**
      * Sets the maximum number of connections that Locker opens for requests. It does not affect reserved connections.
      *
-     * @param connections from 1 to 100
-     * @return a changed copy
+     * @param connections the maximum number of connections, from 1 to 100
+     * @return a modified copy
      */
     public MysqlOptions withConnections(int connections) {
         return new MysqlOptions(prefix, lookAgain, connections);
@@ -93,8 +93,8 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
      * Opens a backend in the data source's current database. With HikariCP, or a data source without a pool, it opens
      * connections of its own. From any other pool it reserves two connections until it is closed.
      *
-     * @param dataSource connections of MariaDB Connector/J or MySQL Connector/J; not closed with the backend
-     * @param requestTimeout how long one request may take
+     * @param dataSource a source of MariaDB Connector/J or MySQL Connector/J connections; not closed with the backend
+     * @param requestTimeout the timeout of each request
      * @return a backend, to be closed by the caller
      * @throws BackendUnavailableException if the database cannot be reached or used
      * @throws NotPermittedException if the user may not create or use the tables

@@ -50,8 +50,8 @@ final class MysqlSchema {
 
     private static final String GRANTS = """
 
-            -- What a user needs who does not install this; replace app and somebody.
-            -- grant select, insert, update, delete, execute on app.* to somebody;
+            -- Privileges for a user that does not run this script. Replace app and app_user with your own names.
+            -- grant select, insert, update, delete, execute on app.* to app_user;
             """;
 
     private final MysqlRequestSender sender;

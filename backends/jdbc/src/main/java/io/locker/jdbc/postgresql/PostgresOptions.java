@@ -51,7 +51,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
     /**
      * Returns the defaults.
      *
-     * @return the schema {@code locker}, listening
+     * @return options with the schema {@code locker} and listening enabled
      */
     public static PostgresOptions defaults() {
         return DEFAULTS;
@@ -70,7 +70,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
     /**
      * Sets the maximum interval at which a waiter polls.
      *
-     * @param lookAgain at least a millisecond
+     * @param lookAgain the polling interval; at least one millisecond
      * @return a modified copy
      */
     public PostgresOptions withLookAgain(Duration lookAgain) {
@@ -93,7 +93,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
      * From any other pool it reserves three connections until it is closed, or two if it does not listen.
      *
      * @param dataSource a source of pgjdbc connections, or of wrappers of them; not closed with the backend
-     * @param requestTimeout how long one request may take
+     * @param requestTimeout the timeout of each request
      * @return a backend, to be closed by the caller
      * @throws BackendUnavailableException if the database cannot be reached or used
      * @throws NotPermittedException if the user may not create or use the tables
@@ -105,9 +105,10 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
     /**
      * Opens a backend as {@link #open(DataSource, Duration)} does, with another limit on its own connections.
      *
-     * @param dataSource the source of connections or of their details; not closed with the backend
-     * @param requestTimeout how long one request may take
-     * @param connections the maximum number of own connections for requests; does not affect reserved connections
+     * @param dataSource the source of connections or of connection settings; not closed with the backend
+     * @param requestTimeout the timeout of each request
+     * @param connections the maximum number of Locker's own connections for requests; does not affect reserved
+     *     connections
      * @return a backend, to be closed by the caller
      * @throws IllegalArgumentException if {@code connections} is not positive
      * @throws BackendUnavailableException if the database cannot be reached or used

@@ -16,11 +16,11 @@ final class PostgresSchema {
 
     private static final String GRANTS = """
 
-            -- What a user needs who is not the owner; write the user's name for somebody.
-            -- grant usage on schema @schema@ to somebody;
-            -- grant select, insert, update, delete on all tables in schema @schema@ to somebody;
-            -- grant usage on all sequences in schema @schema@ to somebody;
-            -- grant execute on all functions in schema @schema@ to somebody;
+            -- Privileges for a user other than the owner. Replace app_user with the user's name.
+            -- grant usage on schema @schema@ to app_user;
+            -- grant select, insert, update, delete on all tables in schema @schema@ to app_user;
+            -- grant usage on all sequences in schema @schema@ to app_user;
+            -- grant execute on all functions in schema @schema@ to app_user;
             """;
 
     /** What optional.sql makes. A function that changes gets a new name, because installed ones stay as they are. */

@@ -1,9 +1,10 @@
--- Functions that only save time. A client uses them where it finds them all and may call them.
+-- Optional functions that only improve performance. A client uses them if all exist and it may execute them.
 
--- Swaps different locks in one transaction; each element of the arrays is an argument of locker_swap. The function waits
--- for no turn, so two calls cannot deadlock: a lock whose turn somebody else has gets no row in the answer. Most swaps
--- make or remove a document beside an empty inbox, and one statement does all of each kind. The settings keep the plans
--- on the indexes, however small the tables were when the plans were made.
+-- Swaps different locks in one transaction; each element of the arrays is an argument of locker_swap. The function
+-- never waits for an advisory lock, so two calls cannot deadlock: if another transaction has the advisory lock for a
+-- name, the result has no row for it. Most swaps create or remove a document whose inbox is empty, and one statement
+-- handles all swaps of each kind. The settings keep the plans on the indexes, however small the tables were at planning
+-- time.
 create or replace function @schema@.locker_swap_batch(
   names text[], expected bigint[], documents text[], taken text[], take_all boolean[], wake text[],
   flush boolean, patience integer)
@@ -76,10 +77,11 @@ begin
   end if;
 end $$;
 
--- Does what locker_swap does, for a swap that makes or removes a document, takes no request and wakes nobody. One
--- statement serves a lock that nobody else wants, and an array costs the server less than a row. The array has the
--- revision and the time if that statement did it. Otherwise it has applied, revision, written_at, document and at, then
--- the ids of the inbox, then its requests. It is empty, and nothing is done, where commits wait for standbys.
+-- Equivalent to locker_swap for a swap that creates or removes a document, takes no request and wakes no session. An
+-- uncontended lock needs only one statement, and an array costs the server less than a row. If that statement applied
+-- the swap, the array contains the revision and the time. Otherwise it contains applied, revision, written_at, document
+-- and at, then the ids of the inbox, then its requests. If commits wait for standbys, the function does nothing and
+-- returns an empty array.
 create or replace function @schema@.locker_swap_uncontended(
   lock_name text, expected bigint, next text, take_all boolean, flush boolean, patience integer) returns text[]
 language plpgsql as $$
@@ -125,7 +127,8 @@ begin
   return answer;
 end $$;
 
--- What stands in place of a document for a client that knows an earlier one; the class KnownDocument has the forms.
+-- Encodes a document as a difference from an earlier one that the client has. The class KnownDocument defines the
+-- formats.
 create or replace function @schema@.locker_delta(document text, is_known boolean, anchor text) returns text
 language plpgsql stable strict as $$
 declare
@@ -147,8 +150,9 @@ begin
     convert_from(substr(bytes, 1, start - 1) || substr(bytes, start + length), 'UTF8'));
 end $$;
 
--- Makes the arguments of locker_swap from a head, a run of the known document and a tail. If the lock has another
--- document, the swap is to expect a revision that none has. Without a run, the head is the whole document.
+-- Builds the arguments of locker_swap from a head, a range of the known document and a tail. If the lock has a
+-- different document, the expected revision is set to one that never matches. If the range is empty, the head is the
+-- whole document.
 create or replace function @schema@.locker_splice(
   lock_name text, known text, inout expected bigint, inout next text, skipped integer, length integer, tail text)
 language plpgsql stable as $$

@@ -1,9 +1,9 @@
 -- The tables and functions of Locker's PostgreSQL backend, version 1.
 --
--- A client calls one function at a time, each in a transaction of its own, so that one request is one round trip. Nothing
--- here belongs to a session: no lock, no setting. So it works behind a pooler that gives each transaction any connection.
+-- A client calls one function at a time, each in its own transaction, so that one request is one round trip. No lock or
+-- setting is tied to the database session, so the functions work behind a transaction-mode connection pooler.
 
--- Which version of this script made the rest.
+-- The version of the script that created this schema.
 create table @schema@.locker_schema (
   one boolean primary key default true check (one),
   version integer not null
@@ -11,11 +11,12 @@ create table @schema@.locker_schema (
 
 insert into @schema@.locker_schema (version) values (1);
 
--- Revisions of documents and places in inboxes, for all locks. With the epoch in front of it a number is below 2^53.
+-- Issues document revisions and inbox ids for all locks. A number prefixed with the epoch stays below 2^53.
 create sequence @schema@.locker_revision as bigint maxvalue 4398046511103 no cycle;
 
--- What tells one life of the data from another. The timeline rises when a standby is promoted, and goes back to 1 when a
--- dump is restored or the server is upgraded; then the base rises, so that base + timeline never goes back.
+-- The epoch, which distinguishes incarnations of the data. The timeline increases when a standby is promoted, and
+-- resets to 1 when a dump is restored or the server is upgraded. The base then increases, so that base + timeline never
+-- decreases.
 create table @schema@.locker_epoch (
   one boolean primary key default true check (one),
   base integer not null,
@@ -34,7 +35,7 @@ create table @schema@.locker_lock (
   document text not null
 ) with (fillfactor = 50, autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000);
 
--- Requests that arrived and are in no document yet.
+-- Requests that were posted but are not yet included in a document.
 create table @schema@.locker_inbox (
   name text collate "C" not null,
   id bigint not null,
@@ -42,7 +43,7 @@ create table @schema@.locker_inbox (
   primary key (name, id)
 ) with (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 1000);
 
--- The clients that are alive. The channel is where a client listens, if it can.
+-- The live sessions. The channel is the one on which the client listens, if any.
 create table @schema@.locker_session (
   id text collate "C" primary key,
   time_to_live interval not null,
@@ -57,8 +58,8 @@ language sql stable as $$
   select (extract(epoch from at) * 1000000)::bigint
 $$;
 
--- Whoever waits for a lock sees what was committed before it got the lock only under READ COMMITTED, and a grant that a
--- crash may take back is none. Each request that writes begins here.
+-- Prepares a request that writes. READ COMMITTED is required so that a transaction that waited for a database lock sees
+-- what was committed meanwhile. Commits are synchronous so that a crash cannot undo a grant.
 create function @schema@.locker_begin(patience integer) returns void
 language plpgsql as $$
 begin
@@ -71,7 +72,8 @@ begin
   perform set_config('lock_timeout', patience::text, true);
 end $$;
 
--- Orders what is done to one lock, whether it has a row or not: many may post at once, but one swaps alone.
+-- Takes the advisory lock that orders the writes to one lock, whether or not it has a row: shared for a post, exclusive
+-- for a swap.
 create function @schema@.locker_take_turn(lock_name text, alone boolean, patience integer) returns void
 language plpgsql as $$
 declare
@@ -99,7 +101,7 @@ begin
   end if;
 end $$;
 
--- Called when the server was started or promoted, or the data came to another one, since a number was last drawn.
+-- Called if the server was started or promoted, or the data moved to another server, since the last number was issued.
 create function @schema@.locker_renew_epoch() returns integer
 language plpgsql as $$
 declare
@@ -140,7 +142,8 @@ begin
   return @schema@.locker_renew_epoch();
 end $$;
 
--- To be called by whoever has the turn of the lock: a number drawn before would not follow the order of the writes.
+-- Issues the next number. The caller must have called locker_take_turn; otherwise the numbers would not follow the
+-- order of the writes.
 create function @schema@.locker_draw() returns bigint
 language plpgsql as $$
 declare
@@ -152,7 +155,7 @@ begin
   return (epoch::bigint << 42) + nextval('@schema@.locker_revision');
 end $$;
 
--- At the commit a notification takes a lock of the whole server, so none is sent unless somebody listens.
+-- A notification takes a server-wide lock at commit, so only sessions that listen are notified.
 create function @schema@.locker_tell(lock_name text, wake text[]) returns void
 language plpgsql as $$
 begin
@@ -161,7 +164,7 @@ begin
     where s.id = any (wake) and s.channel is not null;
 end $$;
 
--- Stable, so that document and inbox are of one moment.
+-- Declared stable, so that the document and the inbox are read from the same snapshot.
 create function @schema@.locker_read(
   lock_name text,
   out revision bigint, out written_at bigint, out document text,
@@ -199,8 +202,8 @@ begin
     from @schema@.locker_read(lock_name) r;
 end $$;
 
--- An applied swap does not answer with the document, which the client has. The row is not read before it is written: whoever
--- has the turn may let the write itself compare.
+-- An applied swap does not return the document, which the client already has. The row is not read before it is written:
+-- under the advisory lock, the write itself can do the comparison.
 create function @schema@.locker_swap(
   lock_name text, expected bigint, next text, taken bigint[], take_all boolean, wake text[], patience integer,
   out applied boolean, out revision bigint, out written_at bigint, out document text,
@@ -281,7 +284,7 @@ begin
   return found;
 end $$;
 
--- Who waits for a row reads the clock afterwards: before, it would judge by a time that has passed.
+-- The clock is read after the row is locked, because a time read before the wait would be out of date.
 create function @schema@.locker_beat(session text, sweep boolean, patience integer) returns boolean
 language plpgsql as $$
 declare
@@ -312,8 +315,8 @@ begin
   delete from @schema@.locker_session s where s.id = session;
 end $$;
 
--- Answers with the dead among the suspects: those that are absent, and those that are over and are removed here. All who
--- bury lock rows in one order, so that none waits for another in a circle.
+-- Returns the suspects that are absent, or expired and removed by this call. All callers lock the rows in the same
+-- order, to avoid deadlocks.
 create function @schema@.locker_bury(suspects text[], patience integer) returns setof text
 language plpgsql as $$
 declare

@@ -1,4 +1,4 @@
--- Wake-ups that carry the record of their swap. They only save time.
+-- Wake-ups that carry the record of their swap. They only improve performance.
 
 -- Every user of a database may notify, so the record is signed. The key is the value of this sequence, which users that
 -- only inspect locks cannot read.
@@ -8,9 +8,9 @@ do $key$ begin
     ('x' || left(encode(sha256(uuid_send(gen_random_uuid())), 'hex'), 16))::bit(64)::bigint);
 end $key$;
 
--- Does what locker_tell does, and adds the record for sessions whose channel says that they can read it; the class
--- WakeUpMessage has the format. A notification arrives only after the commit, like the answer to a read. But a commit
--- whose wait for standbys was cancelled notifies too, and only a read waits for them again.
+-- Like locker_tell, but adds the record for sessions whose channel name shows that they can read it; the class
+-- WakeUpMessage defines the format. A notification arrives only after the commit, like the result of a read. However, a
+-- commit whose wait for standbys was cancelled also notifies, and only a read waits for the standbys again.
 create or replace function @schema@.locker_tell_signed(
   lock_name text, wake text[], key text, revision bigint, at bigint, document text,
   inbox_ids bigint[], inbox_requests text[]) returns void

@@ -19,7 +19,7 @@ final class PostgresGrantsTest {
                     PostgresOptions.defaults().withSchema(testSchema.schema()).script();
             testSchema.run(
                     "create role " + user + " login",
-                    script.replace("-- grant ", "grant ").replace("to somebody;", "to " + user + ";"),
+                    script.replace("-- grant ", "grant ").replace("to app_user;", "to " + user + ";"),
                     "revoke execute on all functions in schema SCHEMA from public");
             LockerOptions patient =
                     LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Await.SOON);

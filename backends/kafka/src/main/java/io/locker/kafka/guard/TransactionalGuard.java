@@ -61,7 +61,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
      *
      * @param lock the lock
      * @param hold a hold of that lock; must not be shared
-     * @param producers creates the producers
+     * @param producers the factory that creates the producers
      * @throws IllegalArgumentException if the hold is shared, or belongs to another lock
      */
     public TransactionalGuard(DistributedLock lock, Hold hold, Producers<K, V> producers) {
@@ -74,7 +74,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
      *
      * @param lock the lock
      * @param hold a hold of that lock; must not be shared
-     * @param producers creates the producers
+     * @param producers the factory that creates the producers
      * @param transactionTimeout the {@code transaction.timeout.ms} of these producers
      * @throws IllegalArgumentException if the hold is shared or belongs to another lock, or the timeout is not positive
      */
@@ -140,7 +140,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     /**
      * Sends records in one transaction.
      *
-     * @param sending sends the records
+     * @param sending the callback that sends the records
      * @throws StaleTokenException if the lock has passed to a later holder; nothing was committed
      * @throws LockLostException if the hold was lost; nothing was committed
      * @throws IllegalStateException if the hold was released; nothing was committed
@@ -148,9 +148,9 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
      * @throws ClaimLostException if the producer was fenced repeatedly; nothing was committed
      * @throws TransactionTimeoutException if the transaction timed out; it was not retried, and nothing was committed,
      *     except in a rare case that {@link TransactionTimeoutException} describes
-     * @throws KafkaException if Kafka failed otherwise. If it failed or fenced the producer during the commit, the
-     *     records may have been committed
-     * @throws Exception any other exception from {@code sending}; nothing was committed
+     * @throws KafkaException if any other Kafka error occurs. If Kafka failed or fenced the producer during the commit,
+     *     the records may have been committed
+     * @throws Exception if {@code sending} throws any other exception; nothing was committed
      */
     public void write(Sending<K, V> sending) throws Exception {
         AtomicReference<@Nullable TransactionTimeoutException> timedOut = new AtomicReference<>();

@@ -34,7 +34,7 @@ public final class LockMapService {
      * @param locker the client whose locks the map shows
      * @param domain the NIS domain
      * @param master the name of this machine, for clients that ask for the map's master
-     * @param warnings receives the reason for a failed request, which NIS cannot report to its client
+     * @param warnings the callback that receives the reason for a failed request, which NIS cannot report to its client
      */
     public LockMapService(Locker locker, String domain, String master, Consumer<String> warnings) {
         this.map = new LockMap(locker);

@@ -29,7 +29,7 @@ public final class LocksEndpoint {
         this.locker = locker;
     }
 
-    /** Lists up to 100 locks. A full page has {@code next}, which is the {@code after} of the following page. */
+    /** Lists up to 100 locks. A full page includes {@code next}; pass it as {@code after} to get the following page. */
     @ReadOperation
     public Map<String, Object> locks(@Nullable String prefix, @Nullable String after) {
         List<LockName> names = locker.names(Objects.toString(prefix, ""), Objects.toString(after, ""), PAGE);
