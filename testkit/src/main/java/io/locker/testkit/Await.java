@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Utilities for waiting in tests, always for a condition and always with a timeout. Time for which the machine
- * {@linkplain PauseMeter stood still} does not count.
+ * Utilities for waiting in tests, always for a condition and always with a timeout. Time during which the machine was
+ * {@linkplain PauseMeter paused} does not count toward a timeout.
  */
 public final class Await {
     /** The timeout for an event that should occur soon, even on a busy machine. */
@@ -37,8 +37,8 @@ public final class Await {
         /**
          * Creates an error with the given message and cause.
          *
-         * @param message a sentence, and fields
-         * @param cause what else is known
+         * @param message the detail message: a sentence followed by key=value fields
+         * @param cause the underlying cause, or null
          */
         public OutOfTime(String message, @Nullable Throwable cause) {
             super(message, cause);
@@ -50,10 +50,10 @@ public final class Await {
     /**
      * Waits until a condition holds.
      *
-     * @param atMost after which time the test fails
-     * @param what what is awaited, for the message
-     * @param condition what must become true
-     * @throws OutOfTime it did not
+     * @param atMost the timeout, after which the test fails
+     * @param what a description of the condition, for the failure message
+     * @param condition the condition to wait for
+     * @throws OutOfTime if the condition does not hold within the timeout
      */
     public static void until(Duration atMost, String what, BooleanSupplier condition) {
         long begin = System.nanoTime();
@@ -77,21 +77,21 @@ public final class Await {
     /**
      * Waits up to {@link #EVENTUALLY} until a condition holds.
      *
-     * @param what what is awaited, for the message
-     * @param condition what must become true
-     * @throws OutOfTime it did not
+     * @param what a description of the condition, for the failure message
+     * @param condition the condition to wait for
+     * @throws OutOfTime if the condition does not hold within the timeout
      */
     public static void until(String what, BooleanSupplier condition) {
         until(EVENTUALLY, what, condition);
     }
 
     /**
-     * Asserts that a condition holds throughout the given period. Afterwards the time has passed on
-     * {@link PauseFreeTime} too.
+     * Asserts that a condition holds throughout the given period. On return, the period has also elapsed on
+     * {@link PauseFreeTime}.
      *
-     * @param during how long to watch
-     * @param what what must hold, for the message
-     * @param condition what must stay true
+     * @param during the length of the period
+     * @param what a description of the condition, for the failure message
+     * @param condition the condition that must remain true
      */
     public static void always(Duration during, String what, BooleanSupplier condition) {
         TimeSource clock = PauseFreeTime.INSTANCE;
@@ -106,13 +106,13 @@ public final class Await {
     }
 
     /**
-     * Asserts that a hold stays valid throughout the given period. That no heartbeat got through in time, because this
-     * process or the backend stood still, is {@link OutOfTime}; any other loss is a plain failure. For holds whose test
-     * plants no fault.
+     * Asserts that a hold stays valid throughout the given period. If the hold is lost because this process or the
+     * backend was paused and no heartbeat succeeded in time, this method throws {@link OutOfTime}; any other loss is an
+     * ordinary failure. Use it only in tests that inject no fault.
      *
-     * @param during how long to watch
-     * @param hold the hold, not released meanwhile
-     * @throws OutOfTime it was lost, as no heartbeat was answered in time
+     * @param during the length of the period
+     * @param hold the hold, which must not be released during the period
+     * @throws OutOfTime if the hold is lost because no heartbeat was answered in time
      */
     public static void staysValid(Duration during, Hold hold) {
         try {
@@ -130,8 +130,8 @@ public final class Await {
      * Waits for the loss of a hold, in a test that does not stop the holder.
      *
      * @param hold the hold
-     * @return how it was lost
-     * @throws OutOfTime it was not, or because this process stood still
+     * @return the loss
+     * @throws OutOfTime if the hold is not lost in time, or is lost because this process was paused
      */
     public static Loss loss(Hold hold) {
         until("the loss is reported", hold.lost()::isDone);
@@ -146,8 +146,8 @@ public final class Await {
      * Waits until a hold expires at its own time limit.
      *
      * @param hold the hold
-     * @return how it was lost
-     * @throws OutOfTime it was not, or its session ended first because a heartbeat was late
+     * @return the loss
+     * @throws OutOfTime if the hold is not lost in time, or its session ends first because a heartbeat was late
      */
     public static Loss expiry(Hold hold) {
         Loss loss = loss(hold);
@@ -158,14 +158,14 @@ public final class Await {
     }
 
     /**
-     * Asserts that an operation has not exceeded a time limit. The bound is one that holds unless the machine stands
-     * still.
+     * Asserts that an operation has not exceeded a time limit. Choose a limit that is exceeded only if the machine is
+     * paused.
      *
-     * @param begin when it began, by {@link System#nanoTime}
-     * @param atMost how long it may take
-     * @param what what it was, for the message
-     * @return how long it took
-     * @throws OutOfTime it took longer
+     * @param begin the start time of the operation, from {@link System#nanoTime}
+     * @param atMost the time limit
+     * @param what a description of the operation, for the failure message
+     * @return the time that the operation took
+     * @throws OutOfTime if the operation exceeded the limit
      */
     public static Duration inTime(long begin, Duration atMost, String what) {
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
@@ -178,13 +178,13 @@ public final class Await {
     }
 
     /**
-     * Asserts that a lease cannot have expired yet. Unlike {@link #inTime}, this counts the time in which the machine
-     * stood still, as the lease does.
+     * Asserts that a lease cannot have expired yet. Unlike {@link #inTime}, this method counts the time during which
+     * the machine was paused, as the lease does.
      *
-     * @param begin when its last renewal was sent, by {@link System#nanoTime}
-     * @param lease how long it lasts
-     * @param what what took the time, for the message
-     * @throws OutOfTime it may have run out
+     * @param begin the time at which the last renewal was sent, from {@link System#nanoTime}
+     * @param lease the duration of the lease
+     * @param what a description of the timed activity, for the failure message
+     * @throws OutOfTime if the lease may have expired
      */
     public static void withinLease(long begin, Duration lease, String what) {
         withinLease(TimeSource.system(), begin, lease, what);
@@ -193,11 +193,11 @@ public final class Await {
     /**
      * Asserts that a lease cannot have expired yet on the given clock.
      *
-     * @param clock the clock by which the lease ends
-     * @param begin when its last renewal was sent, on that clock
-     * @param lease how long it lasts
-     * @param what what took the time, for the message
-     * @throws OutOfTime it may have run out
+     * @param clock the clock that measures the lease
+     * @param begin the time at which the last renewal was sent, on that clock
+     * @param lease the duration of the lease
+     * @param what a description of the timed activity, for the failure message
+     * @throws OutOfTime if the lease may have expired
      */
     public static void withinLease(TimeSource clock, long begin, Duration lease, String what) {
         Duration took = Duration.ofNanos(clock.nanos() - begin);
@@ -212,7 +212,7 @@ public final class Await {
      * Sleeps for a period that is part of the test scenario, such as the length of a pause. Do not use this method to
      * wait for a condition.
      *
-     * @param time how long
+     * @param time the time to sleep
      */
     public static void letPass(Duration time) {
         long end = System.nanoTime() + time.toNanos();
@@ -224,12 +224,12 @@ public final class Await {
     /**
      * Waits for the result of a future.
      *
-     * @param future what is awaited
-     * @param atMost after which time the test fails
-     * @param <T> what it results in
+     * @param future the future to wait for
+     * @param atMost the timeout, after which the test fails
+     * @param <T> the type of the result
      * @return the result
-     * @throws ExecutionException what it failed with, as its cause
-     * @throws OutOfTime it did not end
+     * @throws ExecutionException if the future completes exceptionally
+     * @throws OutOfTime if the future does not complete within the timeout
      */
     public static <T> T get(Future<T> future, Duration atMost) throws ExecutionException {
         long begin = System.nanoTime();
@@ -250,11 +250,11 @@ public final class Await {
     /**
      * Waits up to {@link #EVENTUALLY} for the result of a future.
      *
-     * @param future what is awaited
-     * @param <T> what it results in
+     * @param future the future to wait for
+     * @param <T> the type of the result
      * @return the result
-     * @throws ExecutionException what it failed with, as its cause
-     * @throws OutOfTime it did not end
+     * @throws ExecutionException if the future completes exceptionally
+     * @throws OutOfTime if the future does not complete within the timeout
      */
     public static <T> T get(Future<T> future) throws ExecutionException {
         return get(future, EVENTUALLY);

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands for the JVMs that tests start. Most of them live for seconds, so their start is most of their cost. */
+/** Commands for the JVMs that tests start. Most of these JVMs run for only seconds, so startup dominates their cost. */
 public final class ChildJvm {
     /**
      * Options for a cheap start: the JVM uses only its quick compiler and the serial collector, and verifies no
@@ -33,8 +33,8 @@ public final class ChildJvm {
     /**
      * Returns a command that starts the Java of this process with {@link #QUICK_START}.
      *
-     * @param words further options, the main class, and its arguments
-     * @return a new list, to which the caller may add
+     * @param words additional JVM options, the main class, and its arguments
+     * @return a new, modifiable list
      */
     public static List<String> command(String... words) {
         List<String> command = new ArrayList<>();

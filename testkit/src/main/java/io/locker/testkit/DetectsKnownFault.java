@@ -18,7 +18,7 @@ public @interface DetectsKnownFault {
     /**
      * Returns the ids of the faults.
      *
-     * @return one or more, such as {@code A10}
+     * @return one or more ids, such as {@code A10}
      */
     String[] value();
 }

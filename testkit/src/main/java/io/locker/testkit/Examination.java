@@ -16,7 +16,7 @@ import java.util.List;
  * The results that a backend reports to {@code locker doctor}, in forms that a test can compare.
  *
  * @param results the results
- * @param isSetUp whether a lock would create nothing that stays
+ * @param isSetUp whether the backend is already set up, so that acquiring a lock would create nothing permanent
  */
 public record Examination(List<Result> results, boolean isSetUp) {
     /** The clock offset at which a {@code TestCertificate}, which is valid for 90 days, is about to expire. */
@@ -38,7 +38,7 @@ public record Examination(List<Result> results, boolean isSetUp) {
      *
      * @param provider the backend's provider
      * @param address the address
-     * @param ahead the error of the clock
+     * @param ahead the amount by which the clock is ahead
      * @return the examination
      */
     public static Examination of(BackendProvider provider, String address, Duration ahead) {
@@ -63,7 +63,7 @@ public record Examination(List<Result> results, boolean isSetUp) {
      * Returns the checks with a given outcome.
      *
      * @param status the outcome
-     * @return the check of each such result
+     * @return the check of each result with that outcome
      */
     public List<Check> checks(Status status) {
         return results.stream()

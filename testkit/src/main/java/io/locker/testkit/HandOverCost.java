@@ -19,10 +19,10 @@ public final class HandOverCost {
     private HandOverCost() {}
 
     /**
-     * Queues three clients, and counts the second hand-over, whose sender knows the whole queue. The clients' clock
-     * stands still, so they never poll.
+     * Queues three clients, and counts the second hand-over, whose sender knows the whole queue. The clients' clock is
+     * stopped, so they never poll.
      *
-     * @param stores opens the same store for one more client
+     * @param stores a function that opens the same store for another client
      * @return the reads and writes of both clients, from the release to the grant
      * @throws ExecutionException if a client does not get the lock
      */

@@ -56,8 +56,8 @@ public abstract class LogContract {
     /**
      * Creates an empty log.
      *
-     * @return the log; closed by the suite
-     * @throws Exception if it cannot be made, which fails the test
+     * @return the log, which the suite closes
+     * @throws Exception if it cannot be created, which fails the test
      */
     protected abstract LogSubject newSubject() throws Exception;
 

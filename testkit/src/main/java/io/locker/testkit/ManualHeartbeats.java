@@ -3,10 +3,11 @@ package io.locker.testkit;
 import java.time.Duration;
 
 /**
- * The heartbeats that a test sends manually for a session, and the checks that depend on them. Nothing is promised of a
- * session that was silent for its time to live: a check that fails then says only that the test was too slow.
+ * The heartbeats that a test sends manually for a session, and the checks that depend on them. A session has no
+ * guarantees once it has gone without a heartbeat for its time to live, so a check that fails after that shows only
+ * that the test was too slow.
  *
- * <p>Each sign counts from before it was sent. Not safe for use by several threads.
+ * <p>Each heartbeat counts from just before it was sent. This class is not thread-safe.
  */
 public final class ManualHeartbeats {
     private final Duration timeToLive;
@@ -16,7 +17,7 @@ public final class ManualHeartbeats {
     /**
      * Creates an instance; call this before opening the session, which counts as the first heartbeat.
      *
-     * @param timeToLive how long the session may be silent
+     * @param timeToLive how long the session lives without a heartbeat
      */
     public ManualHeartbeats(Duration timeToLive) {
         this.timeToLive = timeToLive;
@@ -25,8 +26,9 @@ public final class ManualHeartbeats {
     /**
      * Sends a heartbeat.
      *
-     * @param sign sends it, awaits the answer, and checks what the answer must be while the session lives
-     * @throws Await.OutOfTime a check failed, and the session had been silent for its time to live
+     * @param sign an action that sends the heartbeat, waits for the response, and checks that it is the one expected
+     *     for a live session
+     * @throws Await.OutOfTime if a check fails after the session has gone without a heartbeat for its time to live
      */
     public void give(Runnable sign) {
         long sent = System.nanoTime();
@@ -37,8 +39,8 @@ public final class ManualHeartbeats {
     /**
      * Checks a condition that must hold while the session is alive.
      *
-     * @param alive the check, which fails by an {@link AssertionError}
-     * @throws Await.OutOfTime it failed, and the session had been silent for its time to live
+     * @param alive the check, which throws {@link AssertionError} if it fails
+     * @throws Await.OutOfTime if the check fails after the session has gone without a heartbeat for its time to live
      */
     public void check(Runnable alive) {
         try {

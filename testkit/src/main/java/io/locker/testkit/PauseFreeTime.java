@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A clock that stops while this process is {@linkplain PauseMeter paused} or its timers fall behind, so that a pause of
- * the machine cannot expire a lease. Use it only where the backend and all its clients share it: the clock of a server
- * goes on.
+ * the machine cannot expire a lease. Use it only where the backend and all its clients share it, because a server's
+ * clock keeps running.
  */
 public final class PauseFreeTime implements TimeSource {
     /** The clock of this process. */

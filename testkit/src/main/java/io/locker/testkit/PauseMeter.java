@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Measures how long this process was paused, using a thread that wakes up frequently and records its delays. Bounds of
- * tests leave that time out, so that they are about Locker and not about the machine.
+ * Measures how long this process was paused, using a thread that wakes up frequently and records its delays. Time
+ * limits in tests exclude this time, so that they measure Locker rather than the machine.
  */
 public final class PauseMeter {
     private static final long PERIOD_NANOS = Duration.ofMillis(20).toNanos();
@@ -44,7 +44,7 @@ public final class PauseMeter {
         lastTick = new Tick(due - PERIOD_NANOS, due - PERIOD_NANOS);
     }
 
-    /** Starts measuring, if not already started. Pauses before the first use of this class are not known. */
+    /** Starts measuring, if not already started. Pauses before the first use of this class are not recorded. */
     public static void start() {
         // The initialization of this class starts the thread.
     }
@@ -88,8 +88,8 @@ public final class PauseMeter {
     /**
      * Returns how long this process has been paused since the given time.
      *
-     * @param moment since when, by {@link System#nanoTime}
-     * @return all pauses together, also one that just ends; zero if there was none worth noting
+     * @param moment the start of the period, from {@link System#nanoTime}
+     * @return the total of all pauses, including one that is just ending; zero if there was no significant pause
      */
     public static Duration since(long moment) {
         return MEASURED.between(moment, System.nanoTime());

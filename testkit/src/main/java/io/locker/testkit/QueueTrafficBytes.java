@@ -15,12 +15,12 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The number of bytes that two clients exchange with their store, for a lock whose queue both have already read. Each
- * figure is a median, so that heartbeats, polls and the preparing of statements do not count.
+ * figure is a median, so that heartbeats, polls and statement preparation do not count.
  *
- * @param arrival of one more ticket
- * @param handOver from a release until the other client has the lock
- * @param poll of a look that finds nothing changed
- * @param firstLook of the one look of a third client, which has not seen the queue
+ * @param arrival the bytes for taking one more ticket
+ * @param handOver the bytes from a release until the other client has the lock
+ * @param poll the bytes for a poll that finds no change
+ * @param firstLook the bytes for a single read by a third client, which has not read the queue before
  */
 public record QueueTrafficBytes(long arrival, long handOver, long poll, long firstLook) {
     private static final int ROUNDS = 41;
@@ -29,9 +29,9 @@ public record QueueTrafficBytes(long arrival, long handOver, long poll, long fir
     /**
      * Measures the traffic for a queue of the given length.
      *
-     * @param proxy what counts the bytes
-     * @param address an empty store, behind the proxy
-     * @param waiters how long the queue is; from 10
+     * @param proxy the proxy that counts the bytes
+     * @param address the address of an empty store behind the proxy
+     * @param waiters the length of the queue, at least 10
      * @return the figures
      * @throws InterruptedException if the thread is interrupted
      */

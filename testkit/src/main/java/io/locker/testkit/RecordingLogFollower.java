@@ -43,7 +43,7 @@ public final class RecordingLogFollower implements Follower, AutoCloseable {
     /**
      * Returns the delivered entries.
      *
-     * @return the entries, in order; grows
+     * @return a live list of the entries, in order
      */
     public List<Entry> entries() {
         return entries;
@@ -52,7 +52,7 @@ public final class RecordingLogFollower implements Follower, AutoCloseable {
     /**
      * Returns the reason for each end of delivery.
      *
-     * @return the reasons; grows
+     * @return a live list of the reasons
      */
     public List<BackendUnavailableException> ends() {
         return ends;
@@ -70,7 +70,7 @@ public final class RecordingLogFollower implements Follower, AutoCloseable {
     /**
      * Waits until the given number of entries have been delivered.
      *
-     * @param count how many in all
+     * @param count the total number of entries to wait for
      */
     public void await(int count) {
         Await.until("entries=" + count, () -> entries.size() >= count);

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * The contract tests that every {@link ServiceConnector} must pass.
  *
- * <p>A service extends this class in its own tests and supplies the way to it.
+ * <p>A service extends this class in its own tests and supplies a way to connect to it.
  */
 @Timeout(180)
 @ExtendWith(SkippedTestCleanupInterceptor.class)
@@ -60,7 +60,7 @@ public abstract class ServiceContract {
     /** Constructor for subclasses to call. */
     protected ServiceContract() {}
 
-    /** A service that several clients can open. One test may find there what is left of others. */
+    /** A service that several clients can open. A test may find state that other tests have left in it. */
     public interface ServiceSubject extends AutoCloseable {
 
         /**
@@ -76,11 +76,11 @@ public abstract class ServiceContract {
     }
 
     /**
-     * Returns the service for one test, which may be new or shared between tests. Each test has names and sessions of
-     * its own, and ends its sessions.
+     * Returns the service for one test, which may be new or shared between tests. Each test uses its own names and
+     * sessions, and ends its sessions.
      *
-     * @return the service; closed by the suite
-     * @throws Exception if it cannot be made, which fails the test
+     * @return the service, which the suite closes
+     * @throws Exception if it cannot be created, which fails the test
      */
     protected abstract ServiceSubject newSubject() throws Exception;
 

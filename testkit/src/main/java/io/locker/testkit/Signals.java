@@ -14,7 +14,7 @@ public final class Signals {
      * Sends a signal through the shell. After {@code STOP} it {@linkplain #awaitStopped waits for the effect}.
      *
      * @param name the signal, such as {@code TERM}
-     * @param pid a process, or the negative id of a process group
+     * @param pid a process id, or the negated id of a process group
      */
     public static void send(String name, long pid) {
         if (TestProcess.command("sh", "-c", "kill -s " + name + " -- " + pid).run().exitCode() != 0) {
@@ -26,10 +26,10 @@ public final class Signals {
     }
 
     /**
-     * Waits until {@code STOP} has reached every thread: on a busy machine some run on for a while. Returns at once
-     * where there is no {@code /proc}.
+     * Waits until {@code STOP} has reached every thread, because on a busy machine some threads keep running for a
+     * while. Returns at once where there is no {@code /proc}.
      *
-     * @param pid a process that was sent the signal
+     * @param pid the id of a process that was sent the signal
      */
     public static void awaitStopped(long pid) {
         Await.until("process " + pid + " stops", () -> {

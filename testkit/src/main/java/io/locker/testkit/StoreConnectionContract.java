@@ -54,15 +54,15 @@ public abstract class StoreConnectionContract {
     /**
      * Returns the address of this test's store, which is initially empty.
      *
-     * @return its address; the test is skipped unless that has one server, on the loopback address
+     * @return the address; the test is skipped unless it names a single server on the loopback address
      */
     protected abstract String address();
 
     /**
      * Opens a client.
      *
-     * @param address where
-     * @return the client; closed by the suite
+     * @param address the address of the store
+     * @return the client, which the suite closes
      */
     protected abstract StoreBackend open(String address);
 

@@ -18,8 +18,8 @@ public abstract class StoreContract {
     /**
      * Creates an empty store.
      *
-     * @return the store; closed by the suite
-     * @throws Exception if it cannot be made, which fails the test
+     * @return the store, which the suite closes
+     * @throws Exception if it cannot be created, which fails the test
      */
     protected abstract StoreSubject newSubject() throws Exception;
 

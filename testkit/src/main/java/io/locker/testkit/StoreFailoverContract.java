@@ -50,8 +50,8 @@ public abstract class StoreFailoverContract {
     /**
      * Starts servers for one test.
      *
-     * @param size how many
-     * @return the cluster; closed by the suite
+     * @param size the number of servers
+     * @return the cluster, which the suite closes
      */
     protected abstract TestCluster startCluster(int size);
 

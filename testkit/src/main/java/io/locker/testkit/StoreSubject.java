@@ -3,7 +3,10 @@ package io.locker.testkit;
 import io.locker.spi.StoreBackend;
 import java.time.Duration;
 
-/** One empty store that {@link StoreContract} is run against. Made for each test and closed after it. */
+/**
+ * One empty store that {@link StoreContract} is run against. The suite creates one for each test and closes it
+ * afterwards.
+ */
 public interface StoreSubject extends AutoCloseable {
 
     /**
@@ -14,10 +17,10 @@ public interface StoreSubject extends AutoCloseable {
     StoreBackend open();
 
     /**
-     * Advances time for the store and all clients, by moving a clock or by waiting. What was due meanwhile has happened
-     * or happens soon.
+     * Advances time for the store and all clients, by moving a clock or by waiting. On return, any action that became
+     * due has already run or will run soon.
      *
-     * @param time how long
+     * @param time the amount of time to advance
      */
     void pass(Duration time);
 

@@ -46,8 +46,8 @@ public final class WakeRecorder implements WakeListener {
     /**
      * Returns whether a wake-up has arrived for the given lock.
      *
-     * @param name for which lock
-     * @return whether it came at least once
+     * @param name the name of the lock
+     * @return true if at least one wake-up has arrived
      */
     public boolean heard(LockName name) {
         return names.contains(name);
@@ -56,7 +56,7 @@ public final class WakeRecorder implements WakeListener {
     /**
      * Returns the number of wake-ups received.
      *
-     * @return how many came, for whichever locks
+     * @return the total for all locks
      */
     public int count() {
         return names.size();
@@ -65,7 +65,7 @@ public final class WakeRecorder implements WakeListener {
     /**
      * Returns the number of times that wake-ups may have been lost.
      *
-     * @return how many
+     * @return the number of times
      */
     public int gaps() {
         return gaps.get();

@@ -14,8 +14,9 @@ public final class FairShare {
      * Checks that each caller received at least the given fraction of an equal share of the holds.
      *
      * @param holds all holds of one lock
-     * @param who all that took part, also those that never held; as in {@link ObservedHold#who()}
-     * @param leastPart the part, above 0 and at most 1
+     * @param who all contending callers, including those that never held the lock, named as in
+     *     {@link ObservedHold#who()}
+     * @param leastPart the minimum fraction, greater than 0 and at most 1
      * @return the violations; empty if there are none
      */
     public static List<String> check(List<ObservedHold> holds, List<String> who, double leastPart) {

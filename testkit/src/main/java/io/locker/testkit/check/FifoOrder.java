@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * Checks that waiters are served in order of arrival.
  *
- * <p>A grant <i>overtakes</i> a waiter if it was asked for after the waiter was known to stand in the queue, and given
- * before the waiter's. Between processes a bounded number of that is allowed, because a process may hand a lock on
- * among its own threads for a while.
+ * <p>A grant <i>overtakes</i> a waiter if it was requested after the waiter was known to be queued, and issued before
+ * the waiter's grant. Between processes, a bounded number of such grants is allowed, because a process may hand a lock
+ * over among its own threads for a while.
  */
 public final class FifoOrder {
 

@@ -41,7 +41,8 @@ public final class MutualExclusion {
 
     /**
      * Checks that no holder accessed the resource while another was using it, in the order that the resource recorded.
-     * Stricter than {@link #atResource}: only for runs in which nobody is killed or paused past its lease.
+     * This check is stricter than {@link #atResource}; use it only for runs in which no holder is killed or paused
+     * beyond its lease.
      *
      * @param accesses all accesses to the resource of one exclusive lock
      * @return the violations; empty if there are none
@@ -64,8 +65,8 @@ public final class MutualExclusion {
     }
 
     /**
-     * Checks the holders' own records for holds in conflicting modes that overlapped in time. What a holder saw lies
-     * within what it had, so an overlap here is one in truth.
+     * Checks the holders' own records for holds in conflicting modes that overlapped in time. The interval that a
+     * holder records lies within its actual hold, so any overlap found is real.
      *
      * @param holds all holds of one lock
      * @return the violations; empty if there are none

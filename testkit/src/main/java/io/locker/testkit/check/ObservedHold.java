@@ -5,31 +5,31 @@ import io.locker.api.LockMode;
 /**
  * A hold as observed by its holder.
  *
- * @param who the process and, after a slash, the thread; no blanks
- * @param mode in which mode
- * @param permits how many permits of a semaphore; 0 for a lock with modes
+ * @param who the holder's process and thread, separated by a slash and without spaces
+ * @param mode the mode of the hold
+ * @param permits the number of semaphore permits; 0 for a lock with modes
  * @param token its fencing token
- * @param times when it was asked for, granted and given back
+ * @param times the times at which the hold was requested, granted and released
  */
 public record ObservedHold(String who, LockMode mode, int permits, long token, Times times) {
 
     /**
      * The timestamps of a hold, in nanoseconds of the shared monotonic clock.
      *
-     * @param asked just before the call that asked for it
-     * @param queued from when on it counts as standing in the queue
-     * @param granted just after the call that returned it
-     * @param released just before the call that released it
+     * @param asked the time just before the call that requested the hold
+     * @param queued the time from which the claim counts as queued
+     * @param granted the time just after the call that returned the hold
+     * @param released the time just before the call that released the hold
      */
     public record Times(long asked, long queued, long granted, long released) {
 
         /**
          * Checks that the timestamps are in order.
          *
-         * @param asked as above
-         * @param queued as above
-         * @param granted as above
-         * @param released as above
+         * @param asked the time of the request
+         * @param queued the time from which the claim counts as queued
+         * @param granted the time of the grant
+         * @param released the time of the release
          */
         public Times {
             if (asked > queued || queued > granted || granted > released) {
@@ -43,7 +43,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     /**
      * Returns the name of the holder's process.
      *
-     * @return what stands before the slash
+     * @return the part of {@link #who()} before the slash
      */
     public String process() {
         int slash = who.indexOf('/');
@@ -53,7 +53,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
     /**
      * Returns the hold as one line of text, without a line terminator.
      *
-     * @return the fields, separated by blanks
+     * @return the fields, separated by spaces
      */
     public String encode() {
         return who + " " + mode + " " + permits + " " + token + " " + times.asked + " " + times.queued + " "
@@ -65,7 +65,7 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
      *
      * @param line one line
      * @return the hold
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the line is not an encoded hold
      */
     public static ObservedHold decode(String line) {
         String[] fields = line.split(" ", -1);

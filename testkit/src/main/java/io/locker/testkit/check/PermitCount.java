@@ -10,11 +10,11 @@ public final class PermitCount {
     private PermitCount() {}
 
     /**
-     * Checks the holders' own records against the limit. What a holder saw lies within what it had, so an excess here
-     * is one in truth.
+     * Checks the holders' own records against the limit. The interval that a holder records lies within its actual
+     * hold, so any excess found is real.
      *
      * @param holds all holds of one semaphore
-     * @param limit how many permits there are
+     * @param limit the total number of permits
      * @return the violations; empty if there are none
      */
     public static List<String> check(List<ObservedHold> holds, int limit) {

@@ -3,11 +3,11 @@ package io.locker.testkit.check;
 /**
  * An access to a fenced resource, as recorded by the resource.
  *
- * @param sequence its place in the order of all accesses, from 1
- * @param token the fencing token that came with it
- * @param who who came
- * @param kind what it did
- * @param accepted whether the resource let it in; false if the token was older than one seen before
+ * @param sequence the position in the order of all accesses, starting at 1
+ * @param token the fencing token presented
+ * @param who the name of the holder
+ * @param kind the kind of access
+ * @param accepted whether the resource accepted the access; false if it had already seen a newer token
  */
 public record ResourceAccess(long sequence, long token, String who, Kind kind, boolean accepted) {
 
@@ -24,7 +24,7 @@ public record ResourceAccess(long sequence, long token, String who, Kind kind, b
     /**
      * Returns the access as one line of text, without a line terminator.
      *
-     * @return the fields, separated by blanks
+     * @return the fields, separated by spaces
      */
     public String encode() {
         return sequence + " " + token + " " + who + " " + kind + " " + (accepted ? "accepted" : "refused");
@@ -35,7 +35,7 @@ public record ResourceAccess(long sequence, long token, String who, Kind kind, b
      *
      * @param line one line
      * @return the access
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the line is not an encoded access
      */
     public static ResourceAccess decode(String line) {
         String[] fields = line.split(" ", -1);

@@ -40,10 +40,10 @@ public final class TokenOrder {
     }
 
     /**
-     * Checks the token order for a run in which a server may have lost a grant that it had reported. Until the
-     * forgotten holder's process hears of it, it passes the lock on from one of its threads to the next. That is the
-     * old grant, which goes on: so hand-overs are compared with each other, and grants with all that was given back
-     * before them.
+     * Checks the token order for a run in which a server may have lost a grant that it had reported. Until the process
+     * of the forgotten holder learns of the loss, it keeps handing the lock over among its threads. These hand-overs
+     * continue the old grant, so they are compared only with each other, whereas each grant is compared with all holds
+     * released before it.
      *
      * @param holds all holds of one exclusive lock
      * @return the violations; empty if there are none

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The suite that every backend must pass. A backend's test extends it and says how to make a subject; nothing else.
+ * The suite that every backend must pass. A backend's test class extends it and only needs to create the subject.
  *
- * <p>What a backend does not promise by its {@linkplain io.locker.spi.Capabilities capabilities}, and what its subject
- * is not able to do, is skipped, each with its reason. After each test all clients are closed, no thread has died of an
- * exception, and the backend is empty.
+ * <p>A test is skipped, with a reason, if it needs a {@linkplain io.locker.spi.Capabilities capability} that the
+ * backend lacks or a feature that the subject does not support. After each test, all clients are closed, no thread may
+ * have died of an exception, and the backend must be empty.
  *
- * <p>Tests with random choices print {@code -Dcontract.seed=...} when they fail, to be given for a replay.
+ * <p>When a randomized test fails, it prints {@code -Dcontract.seed=...}; pass this option to replay it.
  */
 @Timeout(180)
 @ExtendWith({SkippedTestCleanupInterceptor.class, TestThreadGroup.Each.class})
@@ -33,14 +33,14 @@ public abstract class LockContract {
      * Creates an empty backend for one test.
      *
      * @return the subject, closed after the test
-     * @throws Exception if it cannot be made, which fails the test
+     * @throws Exception if it cannot be created, which fails the test
      */
     protected abstract LockSubject newSubject() throws Exception;
 
     /**
      * Returns the clock of all clients. It must keep pace with the clock of the backend.
      *
-     * @return the clock of the machine, unless overridden
+     * @return the system clock, unless overridden
      */
     protected TimeSource clock() {
         return TimeSource.system();

@@ -12,37 +12,37 @@ import java.util.Set;
 /**
  * An initially empty backend for one test, with methods to open clients and inject faults into them.
  *
- * <p>What a subject is not able to do it says by {@link #faults()}, {@link #address()} and {@link #leftovers()}; the
- * tests that need it are then skipped, with the reason.
+ * <p>A subject reports what it supports through {@link #faults()}, {@link #address()} and {@link #leftovers()}. Tests
+ * that need an unsupported feature are skipped, with a reason.
  */
 public interface LockSubject extends AutoCloseable {
 
     /**
      * Opens a client that shares only the backend with other clients, as if it ran in another process.
      *
-     * @param options how the client works
-     * @return the client and the means to harm it; closed by the suite
+     * @param options the options of the client
+     * @return the client and its fault injector; the suite closes the client
      */
     Client open(LockerOptions options);
 
     /**
      * Returns the faults that this subject can inject into a client.
      *
-     * @return the kinds of harm
+     * @return the supported kinds of fault
      */
     Set<Fault> faults();
 
     /**
      * Returns the address at which another process on this machine reaches the same backend.
      *
-     * @return what {@link Locker#open(String)} takes; empty if no other process can reach it
+     * @return an address for {@link Locker#open(String)}; empty if no other process can reach the backend
      */
     Optional<String> address();
 
     /**
      * Returns everything that the backend still stores, such as locks, sessions and wake-ups.
      *
-     * @return one entry each; empty if the subject is not able to look
+     * @return one entry for each stored item; empty if the subject cannot inspect the backend
      */
     Optional<List<String>> leftovers();
 
@@ -54,16 +54,16 @@ public interface LockSubject extends AutoCloseable {
      * One client of the backend.
      *
      * @param locker the client
-     * @param faults the means to harm it; those that the subject does not have throw
-     *     {@link UnsupportedOperationException}
+     * @param faults the client's fault injector, which throws {@link UnsupportedOperationException} for faults that the
+     *     subject does not support
      */
     record Client(Locker locker, ClientFaultInjector faults) {
 
         /**
          * Returns a lock of this client.
          *
-         * @param name its name
-         * @return its description
+         * @param name the name of the lock
+         * @return the lock
          */
         public DistributedLock lock(String name) {
             return locker.lock(name);

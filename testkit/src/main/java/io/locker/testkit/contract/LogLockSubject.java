@@ -33,7 +33,7 @@ public class LogLockSubject implements LockSubject {
     /**
      * Creates a subject for a log.
      *
-     * @param opener opens one more connection to the same log, for a client with these options
+     * @param opener a function that opens another connection to the same log, for a client with the given options
      */
     public LogLockSubject(Function<LockerOptions, LogBackend> opener) {
         this.opener = options -> PartitionedLog.of(List.of(opener.apply(options)));
@@ -46,7 +46,7 @@ public class LogLockSubject implements LockSubject {
     /**
      * Creates a subject for a partitioned log.
      *
-     * @param logs opens one more connection to the same logs
+     * @param logs a function that opens another connection to the same logs
      * @return the subject
      */
     public static LogLockSubject of(PartitionedLogs logs) {

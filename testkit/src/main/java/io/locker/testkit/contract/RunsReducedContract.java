@@ -23,10 +23,10 @@ public @interface RunsReducedContract {
     String PROCESSES = "processes";
 
     /**
-     * Returns whether all tests that start processes also run on this backend. No other process reaches a backend in
-     * memory, so one further backend has to pass them.
+     * Returns whether all tests that start processes also run on this backend. Other processes cannot reach an
+     * in-memory backend, so one additional backend must pass these tests.
      *
-     * @return whether they do
+     * @return true if they all run
      */
     boolean withProcesses() default false;
 

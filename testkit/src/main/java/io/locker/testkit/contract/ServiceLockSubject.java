@@ -19,7 +19,7 @@ public class ServiceLockSubject implements LockSubject {
     /**
      * Creates a subject for a service.
      *
-     * @param opener opens the same service once more, for a client with these options
+     * @param opener a function that opens the same service again, for a client with the given options
      */
     public ServiceLockSubject(Function<LockerOptions, ServiceConnector> opener) {
         this.opener = opener;

@@ -22,7 +22,7 @@ public class StoreLockSubject implements LockSubject {
     /**
      * Creates a subject for a store.
      *
-     * @param opener opens one more connection to the same store, for a client with these options
+     * @param opener a function that opens another connection to the same store, for a client with the given options
      */
     public StoreLockSubject(Function<LockerOptions, StoreBackend> opener) {
         this.opener = opener;

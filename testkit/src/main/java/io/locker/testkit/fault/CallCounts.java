@@ -3,17 +3,17 @@ package io.locker.testkit.fault;
 /**
  * The numbers of calls that a client has made to its backend, including failed calls.
  *
- * @param reads looks at a lock
- * @param writes posts and swaps of a lock
- * @param beats heartbeats
- * @param others opening, closing and burying of sessions, and lists of names
+ * @param reads the number of reads of a lock
+ * @param writes the number of posts and swaps of a lock
+ * @param beats the number of heartbeats
+ * @param others the number of calls that open or close a session, mark it as dead, or list names
  */
 public record CallCounts(long reads, long writes, long beats, long others) {
 
     /**
      * Returns the number of round trips for locks, which is the sum of reads and writes.
      *
-     * @return their number
+     * @return the number of round trips
      */
     public long roundTrips() {
         return reads + writes;

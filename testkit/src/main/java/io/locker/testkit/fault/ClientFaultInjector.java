@@ -28,22 +28,22 @@ public interface ClientFaultInjector {
     /**
      * Sets whether all wake-ups are dropped.
      *
-     * @param drop whether to lose them
+     * @param drop true to drop all wake-ups
      */
     void dropWakeUps(boolean drop);
 
     /**
      * Applies the next lock writes but drops their responses, so that they fail with an unknown outcome.
      *
-     * @param count how many
+     * @param count the number of writes to affect
      */
     void loseReplies(int count);
 
     /**
      * Fails the next lock writes immediately with an unknown outcome, and applies them later if still possible.
      *
-     * @param count how many
-     * @param by how much later
+     * @param count the number of writes to affect
+     * @param by the delay before each write is applied
      */
     void delayWrites(int count, Duration by);
 
@@ -59,21 +59,21 @@ public interface ClientFaultInjector {
     /**
      * Delays the response to every call by at least the given time, after the backend has executed the call.
      *
-     * @param by how long; zero for no delay
+     * @param by the minimum delay; zero for no delay
      */
     void delayReplies(Duration by);
 
     /**
      * Fails the next heartbeats before they reach the backend.
      *
-     * @param count how many
+     * @param count the number of heartbeats to fail
      */
     void failBeats(int count);
 
     /**
      * Returns the numbers of calls that the client has made.
      *
-     * @return the calls until now
+     * @return the counts so far
      */
     CallCounts calls();
 }

@@ -24,7 +24,7 @@ public final class FaultyLog implements LogBackend {
      * Creates a wrapper around a log.
      *
      * @param inner the log, opened for one client
-     * @param time the client's clock, which is held up together with the client
+     * @param time the client's clock, which is paused together with the client
      */
     public FaultyLog(LogBackend inner, PausableTime time) {
         this(inner, new FaultyCalls(time));
@@ -40,7 +40,7 @@ public final class FaultyLog implements LogBackend {
      * Wraps another partition with the same fault injector.
      *
      * @param other the partition, opened for the same client
-     * @return the partition behind the gate of this log
+     * @return a wrapper around the partition that shares this log's fault injector
      */
     public FaultyLog beside(LogBackend other) {
         return new FaultyLog(other, gate);
@@ -49,7 +49,7 @@ public final class FaultyLog implements LogBackend {
     /**
      * Returns the client's fault injector.
      *
-     * @return the same one each time
+     * @return the same instance on every call
      */
     public ClientFaultInjector faults() {
         return gate;

@@ -22,7 +22,7 @@ public final class FaultyStore implements StoreBackend {
      * Creates a wrapper around a store.
      *
      * @param inner the store, opened for one client
-     * @param time the client's clock, which is held up together with the client
+     * @param time the client's clock, which is paused together with the client
      */
     public FaultyStore(StoreBackend inner, PausableTime time) {
         this.inner = inner;
@@ -33,7 +33,7 @@ public final class FaultyStore implements StoreBackend {
     /**
      * Returns the client's fault injector.
      *
-     * @return the same one each time
+     * @return the same instance on every call
      */
     public ClientFaultInjector faults() {
         return gate;

@@ -9,11 +9,12 @@ import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
 import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 
 /**
- * Delays the start of a test while the processors are overloaded. Tests that wait can run in dozens. If as many start
- * programs or compute, each gets a few percent of a processor, and leases and requests run out of time for no fault.
- * One more test would not end the build sooner then.
+ * Delays the start of a test while the processors are overloaded. Dozens of tests can run at once if they mostly wait.
+ * If that many start programs or compute, each gets only a few percent of a processor, and leases and requests time out
+ * although nothing is wrong. Starting another test at that point would not finish the build sooner.
  *
- * <p>Found by JUnit where the detection of extensions is on. Does nothing unless tests run in parallel.
+ * <p>JUnit registers this extension if extension auto-detection is enabled. It has no effect unless tests run in
+ * parallel.
  */
 public final class ParallelTestThrottle implements TestInstancePreConstructCallback, BeforeEachCallback {
     private static final Namespace PERMITS = Namespace.create(ParallelTestThrottle.class);

@@ -110,7 +110,7 @@ public abstract class OutageContract {
      * Performs the steps that the backend's documentation requires of an operator after a loss of all data. Does
      * nothing by default.
      *
-     * @param server the server, which runs and is empty
+     * @param server the server, which is running and empty
      */
     protected void afterDataLoss(TestServer server) {}
 
@@ -166,7 +166,7 @@ public abstract class OutageContract {
      * Kills and restarts the server. Holds must survive unless the start takes half a lease, as it can on a busy
      * machine. Where a start is costly, override this test to tag it.
      *
-     * @throws ExecutionException if a wait fails
+     * @throws ExecutionException if an awaited future completes exceptionally
      */
     @Test
     protected void clientsSurviveARestart() throws ExecutionException {
@@ -186,7 +186,7 @@ public abstract class OutageContract {
     /**
      * Restarts the server without its data. Where a start is costly, override this test to tag it.
      *
-     * @throws ExecutionException if a wait fails
+     * @throws ExecutionException if an awaited future completes exceptionally
      */
     @Test
     protected void clientsRecoverFromAnEmptyRestart() throws ExecutionException {

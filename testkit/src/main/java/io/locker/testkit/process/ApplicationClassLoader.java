@@ -24,7 +24,7 @@ public final class ApplicationClassLoader extends URLClassLoader {
     /**
      * Creates a class loader that reloads the class path of this process.
      *
-     * @return the class loader; closed, it loads nothing more
+     * @return the class loader, which loads no more classes once it is closed
      */
     public static ApplicationClassLoader create() {
         List<URL> entries = new ArrayList<>();
@@ -42,8 +42,8 @@ public final class ApplicationClassLoader extends URLClassLoader {
      * Opens a Locker client as application code would.
      *
      * @param address the address of the backend
-     * @return the client, of which this process knows no more than that it can be closed
-     * @throws Exception what opening it threw, of a class of the application
+     * @return the client, which the caller can use only to close it
+     * @throws Exception if opening the client fails; the exception's class is the one that the application sees
      */
     public AutoCloseable open(String address) throws Exception {
         try {

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A program that acquires locks on command, reading one command per line from standard input and writing one response
- * per line to standard output. Tests start it as a process of its own, and kill and freeze it.
+ * per line to standard output. Tests start it as a separate process, and kill and freeze it.
  *
  * <p>Arguments: the address, the lease in milliseconds, the name of the holder, and {@code true} if it keeps locks.
  * Commands, and their answers:
@@ -42,8 +42,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * quit                     bye
  * </pre>
  *
- * Besides, {@code ready} comes once at the start and {@code lost NAME TOKEN REASON} whenever a hold is lost. The end of
- * the input ends the program.
+ * In addition, {@code ready} comes once at the start and {@code lost NAME TOKEN REASON} whenever a hold is lost. The
+ * end of the input ends the program.
  */
 public final class LockTaker implements AutoCloseable {
     private final Locker locker;

@@ -23,8 +23,8 @@ public final class LockTakerProcess implements AutoCloseable {
     /**
      * A line that the process printed.
      *
-     * @param atNanos when it arrived, on this machine's monotonic clock
-     * @param text what it said
+     * @param atNanos the arrival time, on this machine's monotonic clock
+     * @param text the text of the line
      */
     public record Line(long atNanos, String text) {
 
@@ -49,9 +49,9 @@ public final class LockTakerProcess implements AutoCloseable {
     /**
      * Starts the program with the class path and the JDK of this process.
      *
-     * @param address where the locks live
-     * @param holder how it names itself; no blanks
-     * @param lease its lease
+     * @param address the address of the backend
+     * @param holder the name of the holder, without spaces
+     * @param lease the lease of its holds
      * @return the process, which may not be ready yet
      */
     public static LockTakerProcess start(String address, String holder, Duration lease) {
@@ -61,7 +61,7 @@ public final class LockTakerProcess implements AutoCloseable {
     /**
      * Starts a process whose client keeps the locks that it acquires repeatedly.
      *
-     * @param address where the locks are
+     * @param address the address of the backend
      * @param holder the name of the holder
      * @param lease the lease of its holds
      * @return the process, which may not be ready yet
@@ -101,7 +101,7 @@ public final class LockTakerProcess implements AutoCloseable {
     /**
      * Waits for a line with the given prefix, among all lines since the process started.
      *
-     * @param beginning how it begins
+     * @param beginning the prefix
      * @return the first such line
      */
     public Line await(String beginning) {
@@ -111,8 +111,8 @@ public final class LockTakerProcess implements AutoCloseable {
     /**
      * Waits for a line with the given prefix, among all lines since the process started.
      *
-     * @param beginning how it begins
-     * @param atMost after which time the test fails, saying what was said instead
+     * @param beginning the prefix
+     * @param atMost the timeout, after which the test fails with a message that shows the actual output
      * @return the first such line
      */
     public Line await(String beginning, Duration atMost) {
@@ -130,8 +130,8 @@ public final class LockTakerProcess implements AutoCloseable {
      * Sends a command and waits for its response.
      *
      * @param command one line
-     * @param beginning how the answer begins
-     * @return the answer; one that was said before the command does not count
+     * @param beginning the prefix of the response
+     * @return the response; lines printed before the command are ignored
      */
     public Line ask(String command, String beginning) {
         int before = lines.size();

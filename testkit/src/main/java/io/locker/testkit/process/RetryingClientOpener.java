@@ -19,10 +19,10 @@ public final class RetryingClientOpener {
     /**
      * Opens a client, retrying for a limited time.
      *
-     * @param address where the locks live
-     * @param options what the client needs
-     * @return the client, to be closed
-     * @throws BackendUnavailableException if the backend cannot be reached all the while
+     * @param address the address of the backend
+     * @param options the options of the client
+     * @return the client, which the caller must close
+     * @throws BackendUnavailableException if the backend remains unreachable for the whole retry period
      */
     public static Locker patiently(String address, LockerOptions options) {
         long giveUp = System.nanoTime() + PATIENCE.toNanos();

@@ -18,12 +18,12 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Limits the build's reruns of failed tests to a small number of tests that timed out. Real servers on a machine that
- * others use too can stand still for longer than any test waits; that is no fault of a lock. Whatever else failed fails
- * again, without being run: what is checked must hold in each run.
+ * Limits the build's reruns of failed tests to a small number of tests that timed out. On a shared machine, a real
+ * server can pause for longer than any test waits, which does not indicate a defect in a lock. A test that failed for
+ * any other reason fails again without being run, because its assertions must hold in every run.
  *
- * <p>Found by JUnit itself, wherever this artifact is on the class path: as a listener always, as an extension where
- * the detection of extensions is on. Does nothing where no test runs twice.
+ * <p>Wherever this artifact is on the class path, JUnit registers this class as a listener, and also as an extension if
+ * extension auto-detection is enabled. It has no effect unless a test is rerun.
  */
 public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCallback, BeforeEachCallback {
 

@@ -15,14 +15,14 @@ import java.util.Locale;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * A fenced resource in a file that many processes use at once. The operating system's lock on the file orders them; it
- * frees itself when a process dies, so that a kill between two accesses leaves the file in order.
+ * A fenced resource in a file that many processes use at once. An operating system file lock serializes their accesses.
+ * That lock is released when a process dies, so a kill between two accesses leaves the file consistent.
  *
- * <p>A process opens one per file and reads it through that one alone: closing any descriptor of a file drops all the
- * locks that the process has on it.
+ * <p>A process must open only one instance per file and read the file only through it, because closing any descriptor
+ * of a file releases all of the process's locks on that file.
  *
- * <p>The first line has the greatest token and the number of the last access, each in 20 digits; each line after it is
- * one {@link ResourceAccess}.
+ * <p>The first line contains the greatest token and the number of the last access, each as 20 digits; each following
+ * line is one {@link ResourceAccess}.
  */
 public final class FencedFile implements FencedResource, AutoCloseable {
     private static final int HEAD_BYTES = 42;
@@ -35,7 +35,7 @@ public final class FencedFile implements FencedResource, AutoCloseable {
     /**
      * Opens the file, creating it if it does not exist.
      *
-     * @param path where it is
+     * @param path the path of the file
      */
     public FencedFile(Path path) {
         this.path = path;

@@ -14,16 +14,16 @@ public interface FencedResource {
      * Accesses the resource with the given token.
      *
      * @param token the token of the hold
-     * @param who who comes; not empty and without blanks
-     * @param kind what it does
-     * @return whether it was let in; if not, nothing was changed but the record of it
+     * @param who the name of the holder; not empty and without spaces
+     * @param kind the kind of access
+     * @return true if the access was accepted; a refused access is recorded but changes nothing else
      */
     boolean access(FencingToken token, String who, ResourceAccess.Kind kind);
 
     /**
      * Returns all accesses so far.
      *
-     * @return all accesses in their order, also those that were refused
+     * @return all accesses in order, including refused ones
      */
     List<ResourceAccess> accesses();
 }

@@ -27,9 +27,9 @@ public final class FencedWorker {
     /**
      * Creates a worker that has not started yet.
      *
-     * @param who its name at the resource
-     * @param lock what it takes
-     * @param resource what it writes to
+     * @param who the name under which the worker accesses the resource
+     * @param lock the lock to acquire
+     * @param resource the resource to write to
      */
     public FencedWorker(String who, DistributedLock lock, FencedResource resource) {
         this.who = who;
@@ -40,8 +40,8 @@ public final class FencedWorker {
     /**
      * Runs the worker on the calling thread until the given time.
      *
-     * @param end until when, by {@link System#nanoTime()}
-     * @return its holds, but for those that were never valid
+     * @param end the time at which to stop, from {@link System#nanoTime()}
+     * @return the worker's holds, except those that were never valid
      * @throws InterruptedException if interrupted while waiting for the lock
      */
     public List<ObservedHold> runUntil(long end) throws InterruptedException {

@@ -25,7 +25,7 @@ public final class MappedTokenRegister {
     /**
      * Maps a file into memory, and creates it if it is missing.
      *
-     * @param file the same for all processes
+     * @param file the file, which must be the same for all processes
      */
     public MappedTokenRegister(Path file) {
         try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE)) {
@@ -38,7 +38,7 @@ public final class MappedTokenRegister {
     /**
      * Returns the greatest token so far.
      *
-     * @return 0 before the first
+     * @return the greatest token, or 0 if none has been stored
      */
     public long greatest() {
         return (long) LONGS.getVolatile(memory, 0);
@@ -48,7 +48,7 @@ public final class MappedTokenRegister {
      * Stores a token if it is greater than all previous tokens.
      *
      * @param token the token of a hold
-     * @return whether it was greater
+     * @return true if the token was greater
      */
     public boolean raiseTo(long token) {
         for (long before = greatest(); before < token; before = greatest()) {

@@ -15,8 +15,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An in-process sum to which callers add through merge points. It refuses older tokens after newer ones, and knows by
- * their ids what it has added already, as a guarded resource does. It refuses {@value #UNLUCKY}, by an exception.
+ * An in-process sum to which callers add through merge points. Like a guarded resource, it refuses older tokens after
+ * newer ones, and recognizes by their ids the operations that it has already applied. It rejects {@value #UNLUCKY} by
+ * throwing an exception.
  */
 public final class MergedSum implements MergePoint.Worker<Integer, Integer> {
     /** The merge options that encode operations and results as numbers. */
@@ -61,7 +62,7 @@ public final class MergedSum implements MergePoint.Worker<Integer, Integer> {
     /**
      * Returns the sum.
      *
-     * @return what was added so far
+     * @return the sum of the numbers added so far
      */
     public synchronized int sum() {
         return sum;

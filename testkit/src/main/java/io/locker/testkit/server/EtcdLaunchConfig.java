@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 /**
  * The launch configuration of an etcd member, with default settings except for its location.
  *
- * @param peerPorts where the members of a cluster reach each other; empty for a single server
- * @param index which of them this is
- * @param flags more flags; with {@code --cert-file=}, clients come with TLS
+ * @param peerPorts the ports on which the members of a cluster reach each other; empty for a single server
+ * @param index the index of this member
+ * @param flags additional flags; with {@code --cert-file=}, clients connect over TLS
  */
 public record EtcdLaunchConfig(List<Integer> peerPorts, int index, List<String> flags) implements ServerLaunchConfig {
     /** A single server that does not wait for the disk. */
@@ -29,8 +29,8 @@ public record EtcdLaunchConfig(List<Integer> peerPorts, int index, List<String> 
     /**
      * Returns the configurations of the members of a cluster.
      *
-     * @param size how many members
-     * @return one for each member
+     * @param size the number of members
+     * @return one configuration for each member
      */
     public static List<ServerLaunchConfig> cluster(int size) {
         List<Integer> ports = Stream.generate(Ports::free).limit(size).toList();
@@ -42,8 +42,8 @@ public record EtcdLaunchConfig(List<Integer> peerPorts, int index, List<String> 
     /**
      * Returns a copy with additional flags.
      *
-     * @param more as on etcd's command line
-     * @return the same with them
+     * @param more the flags, as on etcd's command line
+     * @return the new configuration
      */
     public EtcdLaunchConfig with(String... more) {
         return new EtcdLaunchConfig(
@@ -102,8 +102,8 @@ public record EtcdLaunchConfig(List<Integer> peerPorts, int index, List<String> 
     /**
      * Returns whether the member at the given port is the leader.
      *
-     * @param port its port for clients, without TLS
-     * @return false also if it does not answer
+     * @param port the server's client port, without TLS
+     * @return true if so; false if not, or if the server does not respond
      */
     public static boolean leads(int port) {
         try {

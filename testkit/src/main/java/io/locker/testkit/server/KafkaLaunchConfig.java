@@ -26,9 +26,9 @@ import java.util.stream.Stream;
  * {@code org.apache.kafka:kafka_2.13} on the class path, or from the class path in the variable
  * {@code LOCKER_TEST_KAFKA_CLASSPATH}, which may be of another version.
  *
- * <p>The first broker of a cluster is its controller too; others join it.
+ * <p>The first broker of a cluster is also its controller; others join it.
  *
- * @param options what is set besides, such as {@code broker.session.timeout.ms=2000}; a later one wins
+ * @param options additional options, such as {@code broker.session.timeout.ms=2000}; later ones override earlier ones
  * @param first the directory of the broker to join; empty for the first
  * @param id the broker's number
  */
@@ -47,9 +47,9 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
     /**
      * Creates a configuration with a copy of the options.
      *
-     * @param options as above
-     * @param first as above
-     * @param id as above
+     * @param options additional options
+     * @param first the directory of the broker to join; empty for the first
+     * @param id the broker's number
      */
     public KafkaLaunchConfig {
         options = List.copyOf(options);
@@ -58,8 +58,8 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
     /**
      * Returns a copy with additional options.
      *
-     * @param more such as {@code log.segment.bytes=1048576}
-     * @return a kind of its own
+     * @param more the options, such as {@code log.segment.bytes=1048576}
+     * @return the new configuration
      */
     public KafkaLaunchConfig with(String... more) {
         return new KafkaLaunchConfig(
@@ -69,9 +69,9 @@ public record KafkaLaunchConfig(List<String> options, Optional<Path> first, int 
     /**
      * Returns a copy for a broker that joins an existing cluster.
      *
-     * @param controller the first broker, which runs
-     * @param number its number, from 2
-     * @return a kind of its own
+     * @param controller the first broker, which must be running
+     * @param number the number of the new broker, at least 2
+     * @return the new configuration
      */
     public KafkaLaunchConfig joining(TestServer controller, int number) {
         return new KafkaLaunchConfig(options, Optional.of(controller.directory()), number);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Assumptions;
 /**
  * A NIS master of the domain {@value #DOMAIN}, in namespaces of its own: it neither sees nor changes the accounts, the
  * rpcbind and the NIS settings of this machine. The port of the server is that of its rpcbind. Tests are skipped where
- * this user may not make namespaces.
+ * this user may not create namespaces.
  *
  * @param sources the files {@code passwd} and {@code group} by name; without them only rpcbind runs
  * @param options the options of yppasswdd
@@ -58,7 +58,7 @@ public record NisLaunchConfig(Map<String, List<String>> sources, String options,
      *
      * @param server the server
      * @param script the commands
-     * @return what they printed, with their errors
+     * @return the output of the commands, including error output
      */
     public static String shell(TestServer server, String script) {
         List<String> command = new ArrayList<>(inNetworkOf(server));

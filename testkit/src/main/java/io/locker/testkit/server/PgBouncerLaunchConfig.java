@@ -22,7 +22,7 @@ public record PgBouncerLaunchConfig(int port, int connections, String mode) impl
      * Returns a configuration for a PgBouncer in front of the given server.
      *
      * @param server the server
-     * @return the kind, in transaction mode, with one connection for all
+     * @return a configuration in transaction mode, with one server connection shared by all clients
      */
     public static PgBouncerLaunchConfig inFrontOf(TestServer server) {
         return new PgBouncerLaunchConfig(server.port(), 1, "transaction");

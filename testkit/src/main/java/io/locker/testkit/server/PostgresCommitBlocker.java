@@ -20,9 +20,9 @@ public final class PostgresCommitBlocker implements AutoCloseable {
     /**
      * Creates a blocker and starts blocking commits.
      *
-     * @param database where the table is
-     * @param table its name, as in SQL
-     * @throws SQLException if that failed
+     * @param database the database that contains the table
+     * @param table the name of the table, as written in SQL
+     * @throws SQLException if a database error occurs
      */
     public PostgresCommitBlocker(DataSource database, String table) throws SQLException {
         gate = database.getConnection();
@@ -37,8 +37,8 @@ public final class PostgresCommitBlocker implements AutoCloseable {
      * Waits until the given number of transactions are blocked, either at their commit or on a row of a blocked
      * transaction.
      *
-     * @param count how many
-     * @param orElse ends the waiting as well
+     * @param count the number of transactions
+     * @param orElse an alternative condition that also ends the wait
      */
     public void awaitWaiting(int count, BooleanSupplier orElse) {
         Await.until(count + " transactions wait", () -> waiting() >= count || orElse.getAsBoolean());

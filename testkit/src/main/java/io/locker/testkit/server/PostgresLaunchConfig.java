@@ -24,11 +24,13 @@ import java.util.stream.Stream;
 /**
  * PostgreSQL, with a user {@code postgres} that needs no password and may do anything.
  *
- * <p>Without a program where Debian puts it or on the PATH, that of {@code io.zonky.test.postgres} is taken, if such an
- * artifact is on the class path. Root runs it as the user {@code nobody}, because it refuses root.
+ * <p>If the program is neither in Debian's location nor on the PATH, it is taken from an {@code io.zonky.test.postgres}
+ * artifact on the class path, if there is one. PostgreSQL refuses to run as root, so root runs it as the user
+ * {@code nobody}.
  *
- * @param settings what is set besides, such as {@code fsync=on}; a commit does not wait for the disk unless it says so
- * @param primary the port of the server whose standby it is; 0 for a server of its own
+ * @param settings additional settings, such as {@code fsync=on}; commits do not wait for the disk unless these settings
+ *     require it
+ * @param primary the port of the primary if this server is a standby; otherwise 0
  */
 public record PostgresLaunchConfig(List<String> settings, int primary) implements ServerLaunchConfig {
     /** A fast server, whose latest commits survive a crash of its process but not a power failure. */
@@ -52,8 +54,8 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
     /**
      * Copies the settings.
      *
-     * @param settings as above
-     * @param primary as above
+     * @param settings additional settings
+     * @param primary the port of the primary if this server is a standby; otherwise 0
      */
     public PostgresLaunchConfig {
         settings = List.copyOf(settings);
@@ -62,8 +64,8 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
     /**
      * Adds settings, which override earlier ones.
      *
-     * @param more such as {@code fsync=on}
-     * @return a kind of its own
+     * @param more the settings, such as {@code fsync=on}
+     * @return the new configuration
      */
     public PostgresLaunchConfig with(String... more) {
         return new PostgresLaunchConfig(
@@ -73,8 +75,8 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
     /**
      * Returns the configuration of a standby that starts as a copy of another server.
      *
-     * @param server the primary, which runs
-     * @return a kind of its own
+     * @param server the primary, which must be running
+     * @return the new configuration
      */
     public PostgresLaunchConfig standbyOf(TestServer server) {
         return new PostgresLaunchConfig(settings, server.port());

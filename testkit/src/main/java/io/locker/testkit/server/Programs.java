@@ -18,9 +18,9 @@ import org.junit.jupiter.api.Assumptions;
 /**
  * Locates the local programs that tests use, each identified by its kind, such as {@code redis} or {@code node}.
  *
- * <p>Two variables name kinds, with commas between them, or {@code all} (but Locker's own server):
- * {@code LOCKER_TEST_HIDE} those that are to be taken for missing, so that a machine with everything on it can show
- * what happens on a bare one; {@code LOCKER_TEST_REQUIRE} those without which tests fail instead of being skipped.
+ * <p>Two environment variables each take a comma-separated list of kinds, or {@code all} (which excludes Locker's own
+ * server). {@code LOCKER_TEST_HIDE} lists the kinds to treat as missing, so that a fully equipped machine can behave
+ * like a bare one. {@code LOCKER_TEST_REQUIRE} lists the kinds whose absence fails tests instead of skipping them.
  */
 public final class Programs {
 
@@ -32,9 +32,9 @@ public final class Programs {
     /**
      * Finds a program; if it is missing, skips the test, or fails it if the kind is required.
      *
-     * @param kind what it is
-     * @param places plain names, to be looked for on the PATH, and absolute paths, in which {@code *} stands for one
-     *     directory of any name; the best place first
+     * @param kind the kind of program
+     * @param places plain names, to be looked up on the PATH, and absolute paths, in which {@code *} stands for one
+     *     directory of any name; in order of preference
      * @return the program
      */
     public static Path need(String kind, String... places) {

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * The launch configuration of RabbitMQ, with the user and password {@code guest}, and a private {@code epmd} (Erlang's
  * port mapper) that exits with the server.
  *
- * @param settings lines of {@code rabbitmq.conf} besides
- * @param variables assignments of environment variables besides, such as {@code RABBITMQ_NODENAME=one@localhost}
+ * @param settings additional lines of {@code rabbitmq.conf}
+ * @param variables additional environment variable assignments, such as {@code RABBITMQ_NODENAME=one@localhost}
  */
 public record RabbitLaunchConfig(List<String> settings, List<String> variables) implements ServerLaunchConfig {
     /** A server with the default settings. */
@@ -36,8 +36,8 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
     /**
      * Creates a configuration with copies of the lists.
      *
-     * @param settings as above
-     * @param variables as above
+     * @param settings additional lines of {@code rabbitmq.conf}
+     * @param variables additional environment variable assignments
      */
     public RabbitLaunchConfig {
         settings = List.copyOf(settings);
@@ -48,7 +48,7 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
      * Returns a copy with additional settings.
      *
      * @param more lines of the configuration
-     * @return a kind of its own
+     * @return the new configuration
      */
     public RabbitLaunchConfig with(String... more) {
         return new RabbitLaunchConfig(
@@ -59,7 +59,7 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
      * Returns a copy with additional environment variables, which override earlier ones.
      *
      * @param more assignments
-     * @return a kind of its own
+     * @return the new configuration
      */
     public RabbitLaunchConfig withVariables(String... more) {
         return new RabbitLaunchConfig(

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 /**
  * The launch configuration of Redis or Valkey, which uses the same protocol.
  *
- * <p>Without a program on the PATH that of {@code com.github.codemonstur:embedded-redis} is taken, if that artifact is
- * on the class path.
+ * <p>If the program is not on the PATH, it is taken from {@code com.github.codemonstur:embedded-redis}, if that
+ * artifact is on the class path.
  *
- * @param options what comes on the command line beside port and directory, such as {@code --appendonly yes}; nothing is
- *     written to disk unless they say so
+ * @param options command-line options other than the port and directory, such as {@code --appendonly yes}; nothing is
+ *     written to disk unless they enable it
  */
 public record RedisLaunchConfig(List<String> options) implements ServerLaunchConfig {
     /** A server with the default settings. */
@@ -37,7 +37,7 @@ public record RedisLaunchConfig(List<String> options) implements ServerLaunchCon
     /**
      * Creates a configuration with a copy of the options.
      *
-     * @param options as above
+     * @param options command-line options other than the port and directory
      */
     public RedisLaunchConfig {
         options = List.copyOf(options);
@@ -46,8 +46,8 @@ public record RedisLaunchConfig(List<String> options) implements ServerLaunchCon
     /**
      * Returns a copy with additional options.
      *
-     * @param more words of the command line
-     * @return a kind of its own
+     * @param more the command-line arguments to add
+     * @return the new configuration
      */
     public RedisLaunchConfig with(String... more) {
         return new RedisLaunchConfig(

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A description of how to find and start one kind of server, and how to check that it is ready. Holds nothing of a
- * server that runs.
+ * A description of how to find and start one kind of server, and how to check that it is ready. It holds no state of a
+ * running server.
  *
- * <p>Data of a server live in a directory of its own; it listens on one port of the loopback address.
+ * <p>Each server keeps its data in its own directory, and listens on one port of the loopback address.
  */
 public interface ServerLaunchConfig {
 
@@ -21,15 +21,15 @@ public interface ServerLaunchConfig {
      * Returns the name of this kind of server, in lower case. {@code LOCKER_TEST_} followed by this name in upper case
      * is the variable with the URL of a server to use instead of starting one.
      *
-     * @return such as {@code redis}
+     * @return the name, such as {@code redis}
      */
     String name();
 
     /**
      * Returns the possible locations of the program, in order of preference.
      *
-     * @return plain names, to be looked for on the PATH, and absolute paths, in which {@code *} stands for one
-     *     directory of any name (the greatest version is taken)
+     * @return plain names, to be looked up on the PATH, and absolute paths, in which {@code *} stands for one directory
+     *     of any name (the greatest version is taken)
      */
     List<String> programs();
 
@@ -47,7 +47,7 @@ public interface ServerLaunchConfig {
      * Returns the command that prints the program's version.
      *
      * @param program the program
-     * @return a command, of which the first thing that looks like a version is taken
+     * @return a command; the first version-like string in its output is used
      */
     default List<String> version(Path program) {
         return List.of(program.toString(), "--version");
@@ -56,7 +56,7 @@ public interface ServerLaunchConfig {
     /**
      * Returns the commands that create the server's data before its first start.
      *
-     * @param instance where
+     * @param instance the program, directory and port of the server
      * @return commands, run one after the other; each must succeed
      */
     default List<List<String>> prepare(ServerInstance instance) {
@@ -66,15 +66,15 @@ public interface ServerLaunchConfig {
     /**
      * Returns the command that runs the server in the foreground.
      *
-     * @param instance where
-     * @return a command that is the server itself or replaces itself by it, without a shell in between
+     * @param instance the program, directory and port of the server
+     * @return a command whose process is, or replaces itself with, the server, with no intermediate shell
      */
     List<String> command(ServerInstance instance);
 
     /**
      * Returns the URL at which a client reaches the server.
      *
-     * @param port its port
+     * @param port the server's port
      * @return a URL
      */
     String url(int port);
@@ -82,8 +82,8 @@ public interface ServerLaunchConfig {
     /**
      * Returns whether a newly started server is ready for clients.
      *
-     * @param port its port
-     * @return whether a client can work with it now
+     * @param port the server's port
+     * @return true if a client can use the server now
      */
     default boolean isReady(int port) {
         try (Socket socket = new Socket()) {
@@ -106,8 +106,8 @@ public interface ServerLaunchConfig {
     /**
      * The program, directory and port of a server.
      *
-     * @param program what runs
-     * @param directory its own, with its data in it
+     * @param program the server's executable
+     * @param directory the server's own directory, which contains its data
      * @param port its port on the loopback address
      */
     record ServerInstance(Path program, Path directory, int port) {}

@@ -10,7 +10,7 @@ import org.opentest4j.TestAbortedException;
 /**
  * Keeps a test that was skipped for lack of a server from failing in its cleanup, whose resources were never created.
  *
- * <p>Found by JUnit itself where the detection of extensions is on.
+ * <p>JUnit registers this extension if extension auto-detection is enabled.
  */
 public final class SkippedTestCleanupInterceptor implements InvocationInterceptor {
 

@@ -17,8 +17,8 @@ import java.util.List;
 /**
  * A self-signed server certificate and its key, created with the JDK's {@code keytool}.
  *
- * @param certificate a file in PEM
- * @param key a file in PEM
+ * @param certificate the PEM file of the certificate
+ * @param key the PEM file of the key
  */
 public record TestCertificate(Path certificate, Path key) {
     private static final String PASSWORD = "for-this-test";
@@ -27,8 +27,8 @@ public record TestCertificate(Path certificate, Path key) {
     /**
      * Creates a certificate, and replaces any earlier one in the folder.
      *
-     * @param folder where the files go
-     * @param names for whom, as in {@code san=ip:127.0.0.1}
+     * @param folder the folder in which to create the files
+     * @param names the subject alternative names, as in {@code san=ip:127.0.0.1}
      * @return the certificate
      */
     public static TestCertificate make(Path folder, String names) {

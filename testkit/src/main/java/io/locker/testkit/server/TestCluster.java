@@ -15,8 +15,8 @@ public final class TestCluster implements AutoCloseable {
     /**
      * Starts the servers, and waits until one is the leader.
      *
-     * @param members how to start each
-     * @param leads says whether the server at a port is the leader
+     * @param members the launch configuration of each server
+     * @param leads a predicate that tests whether the server at a port is the leader
      */
     public TestCluster(List<ServerLaunchConfig> members, IntPredicate leads) {
         this.servers = members.stream().map(TestServers::own).toList();
@@ -27,7 +27,7 @@ public final class TestCluster implements AutoCloseable {
     /**
      * Waits until a server is the leader, and returns that server.
      *
-     * @return that server
+     * @return the leader
      */
     public TestServer leader() {
         List<TestServer> found = new ArrayList<>();

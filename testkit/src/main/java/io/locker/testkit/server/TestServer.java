@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server for tests. One that was started for them can be harmed: killed without a warning, frozen, started
- * again on the same port and data.
+ * A server for tests. A server that the tests started can be killed without warning, frozen, and restarted with the
+ * same port and data.
  */
 public final class TestServer implements AutoCloseable {
     private static final long LOG_TAIL = 4_000;
@@ -70,7 +70,7 @@ public final class TestServer implements AutoCloseable {
      * Returns the port on the loopback address.
      *
      * @return the port
-     * @throws UnsupportedOperationException if somebody else runs the server
+     * @throws UnsupportedOperationException if the server is external
      */
     public int port() {
         return place().port();
@@ -80,7 +80,7 @@ public final class TestServer implements AutoCloseable {
      * Returns the server's own directory, with its data and {@code server.log}.
      *
      * @return the directory
-     * @throws UnsupportedOperationException if somebody else runs the server
+     * @throws UnsupportedOperationException if the server is external
      */
     public Path directory() {
         return place().directory();
@@ -93,7 +93,10 @@ public final class TestServer implements AutoCloseable {
         return instance;
     }
 
-    /** Starts the server on its port and its data, and waits until it is ready. Does nothing while it runs. */
+    /**
+     * Starts the server on its port and its data, and waits until it is ready. Does nothing if the server is already
+     * running.
+     */
     public void restart() {
         launch();
         Await.until(kind.startsWithin(), kind.name() + " on port " + port() + " serves", () -> {
@@ -118,7 +121,7 @@ public final class TestServer implements AutoCloseable {
         restart();
     }
 
-    /** Starts the server on its port and its data, and does not wait. Does nothing while it runs. */
+    /** Starts the server on its port and its data, and does not wait. Does nothing if the server is already running. */
     public void launch() {
         ServerInstance here = place();
         lock.lock();
@@ -196,7 +199,7 @@ public final class TestServer implements AutoCloseable {
     /**
      * Tests whether the server's process is alive, even if it is frozen.
      *
-     * @return whether it runs; true for one that somebody else runs
+     * @return true if the process is alive or the server is external
      */
     public boolean isAlive() {
         lock.lock();
@@ -210,7 +213,7 @@ public final class TestServer implements AutoCloseable {
     /**
      * Returns the ids of the server's process and of its descendants.
      *
-     * @return the ids; empty if the server was killed, or somebody else runs it
+     * @return the ids; empty if the server was killed or is external
      */
     public List<Long> pids() {
         lock.lock();

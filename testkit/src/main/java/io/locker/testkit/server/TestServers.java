@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
  *       shared} server.
  *   <li>A program on the PATH or in one of the usual places: started on a free port of the loopback address, in a
  *       directory of its own, and stopped with this process.
- *   <li>A program that a Maven artifact on the class path brings along.
+ *   <li>A program that a Maven artifact on the class path provides.
  *   <li>None: the test is skipped with the reason, or fails where the kind is {@linkplain Programs required}.
  * </ol>
  *
@@ -57,10 +57,10 @@ public final class TestServers {
     private record Use(String source, int times) {}
 
     /**
-     * Returns the server of a kind that all tests of this process share. Each test uses names of its own there.
+     * Returns the server of a kind that all tests of this process share. Each test uses its own names on it.
      *
-     * @param kind which kind
-     * @return the server, which serves; the caller does not close it
+     * @param kind the kind of server
+     * @return the server, ready for clients; the caller must not close it
      */
     public static TestServer shared(ServerLaunchConfig kind) {
         LOCK.lock();
@@ -81,10 +81,11 @@ public final class TestServers {
     }
 
     /**
-     * Starts a server for a single test, which may stop or change it. Several may be started at a time, by a thread each.
+     * Starts a server for a single test, which may stop or change it. Several threads may start servers concurrently.
      *
-     * @param kind which kind
-     * @return the server, which serves; closed by the caller, or at the latest with this process
+     * @param kind the kind of server
+     * @return the server, ready for clients; it stops when the caller closes it, or at the latest when this process
+     *     exits
      */
     public static TestServer own(ServerLaunchConfig kind) {
         TestServer server = start(kind);
@@ -162,7 +163,8 @@ public final class TestServers {
     /**
      * Lists the servers that the tests of this process have used so far.
      *
-     * @return one line for each, with kind, version, source, and how often a test asked for it; none if no test did
+     * @return one line for each server, with its kind, version, source, and the number of times that tests requested
+     *     it; empty if no test requested a server
      */
     public static List<String> table() {
         List<String> lines = new ArrayList<>();

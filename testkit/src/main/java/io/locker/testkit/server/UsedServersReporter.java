@@ -11,9 +11,9 @@ import org.junit.platform.launcher.TestPlan;
 
 /**
  * Prints the servers that the tests of this process used, and writes them to {@code target/test-servers-N.txt}, where N
- * is Maven's number for the process. Found by JUnit itself, wherever this artifact is on the class path.
+ * is Maven's number for the process. JUnit registers this listener wherever this artifact is on the class path.
  *
- * <p>Where Maven runs tests in several processes, each class is a run for JUnit; what was printed before is not
+ * <p>When Maven runs tests in several processes, JUnit treats each class as a separate run; earlier output is not
  * repeated.
  */
 public final class UsedServersReporter implements TestExecutionListener {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * The launch configuration of a ZooKeeper server that runs in a separate process, from the class path of this process.
- * It has its defaults, but for where it is and that it takes any number of connections.
+ * It uses the default settings, except for its location and an unlimited number of connections.
  *
  * @param settings more lines for {@code zoo.cfg}
  * @param id its number in the ensemble, from 1
@@ -39,9 +39,9 @@ public record ZooKeeperLaunchConfig(List<String> settings, int id, List<String> 
     /**
      * Returns the configurations of the servers of an ensemble.
      *
-     * @param size how many servers
+     * @param size the number of servers
      * @param javaOptions options for their JVMs
-     * @return one for each server
+     * @return one configuration for each server
      */
     public static List<ServerLaunchConfig> ensemble(int size, List<String> javaOptions) {
         List<String> servers = IntStream.rangeClosed(1, size == 1 ? 0 : size)
@@ -56,7 +56,7 @@ public record ZooKeeperLaunchConfig(List<String> settings, int id, List<String> 
      * Returns a copy with additional settings.
      *
      * @param more lines for {@code zoo.cfg}
-     * @return the same with them
+     * @return the new configuration
      */
     public ZooKeeperLaunchConfig with(String... more) {
         return new ZooKeeperLaunchConfig(
@@ -141,8 +141,8 @@ public record ZooKeeperLaunchConfig(List<String> settings, int id, List<String> 
     /**
      * Returns whether the server at the given port is the leader or a standalone server.
      *
-     * @param port its port for clients, without TLS
-     * @return false also if it does not answer
+     * @param port the server's client port, without TLS
+     * @return true if so; false if not, or if the server does not respond
      */
     public static boolean leads(int port) {
         try (Socket socket = new Socket()) {

@@ -94,7 +94,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     /**
      * Returns the messages received so far.
      *
-     * @return all words so far, in order
+     * @return the messages, in order
      */
     public List<ServiceMessage> words() {
         return List.copyOf(words);
@@ -115,7 +115,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     /**
      * Returns whether the connection has ended without being closed by the test.
      *
-     * @return whether its end was told
+     * @return true if the end of the connection was reported
      */
     public boolean isOver() {
         return !ends.isEmpty();
@@ -124,7 +124,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     /**
      * Sends a call without waiting for the response.
      *
-     * @param call makes the call from its id
+     * @param call a function that creates the call from its id
      * @return the id
      */
     public long say(LongFunction<ServiceCall> call) {
@@ -136,8 +136,8 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     /**
      * Sends a call and waits for the response.
      *
-     * @param call makes the call from its id
-     * @return the answer
+     * @param call a function that creates the call from its id
+     * @return the response
      */
     public Response ask(LongFunction<ServiceCall> call) {
         long id = say(call);
@@ -148,8 +148,8 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     /**
      * Returns the response to a call.
      *
-     * @param id which call
-     * @return the first answer; empty if there was none yet
+     * @param id the id of the call
+     * @return the first response; empty if none has arrived yet
      */
     public Optional<Response> answer(long id) {
         return words.stream()
@@ -163,8 +163,8 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
      * Executes a command and returns the reply.
      *
      * @param command the command
-     * @return what the table said
-     * @throws AssertionError if it was not carried out
+     * @return the reply of the lock table
+     * @throws AssertionError if the command was not executed
      */
     public Reply carry(Command command) {
         Response answer = ask(id -> new ServiceCall.ExecuteCommand(id, command));
@@ -177,8 +177,8 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     /**
      * Opens a new session.
      *
-     * @param lease how long it lives without a sign of life
-     * @return its id
+     * @param lease how long the session lives without a heartbeat
+     * @return the id of the session
      */
     public String open(Duration lease) {
         String session = newSession();
@@ -193,7 +193,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
     /**
      * Returns the sessions that were opened on this connection.
      *
-     * @return their ids, whether they live or not
+     * @return the ids of the sessions, including those that have ended
      */
     public List<String> sessions() {
         return List.copyOf(sessions);
@@ -203,7 +203,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
      * Resumes a session on this connection.
      *
      * @param session the session
-     * @return the answer
+     * @return the response
      */
     public SessionResumed resume(String session) {
         return (SessionResumed) ask(id -> new ServiceCall.ResumeSession(id, session));
@@ -213,7 +213,7 @@ public final class ManualServiceClient implements ServiceListener, AutoCloseable
      * Inspects a lock.
      *
      * @param lock its name
-     * @return the answer
+     * @return the response
      */
     public LockInspected look(LockName lock) {
         return (LockInspected) ask(id -> new ServiceCall.InspectLock(id, lock));

@@ -20,10 +20,10 @@ import java.util.function.Function;
 
 /**
  * An in-process lock service for tests, with a single-threaded lock table and connections that support fault injection.
- * Keeps everything in memory.
+ * All state is kept in memory.
  *
- * <p>Heartbeats are answered without a command; a session that gave no sign of life for its whole lease, on the clock
- * that was given, is expired. A session belongs to no connection.
+ * <p>Heartbeats are answered without applying a command. A session expires after it has been inactive for its whole
+ * lease, measured on the given clock. Sessions are not tied to connections.
  */
 public final class MemoryService implements AutoCloseable {
     private static final Capabilities CAPABILITIES = Capabilities.ofMachine(Set.of(Capability.STORE_TIME));
@@ -36,7 +36,7 @@ public final class MemoryService implements AutoCloseable {
     /**
      * Starts a service with an empty table.
      *
-     * @param time the clock by which sessions live
+     * @param time the clock that measures session leases
      */
     public MemoryService(TimeSource time) {
         this(time, StateMachineLimits.defaults());
@@ -45,8 +45,8 @@ public final class MemoryService implements AutoCloseable {
     /**
      * Starts a service with an empty table and the given limits.
      *
-     * @param time the clock by which sessions live
-     * @param limits how much the table takes
+     * @param time the clock that measures session leases
+     * @param limits the limits of the lock table
      */
     public MemoryService(TimeSource time, StateMachineLimits limits) {
         table = new MemoryServiceEngine(time, limits, this::post);
@@ -92,7 +92,7 @@ public final class MemoryService implements AutoCloseable {
     /**
      * Returns a connector for a new client.
      *
-     * @return the service as this client has it; closing it ends only the connections of this client
+     * @return the connector; closing it ends only this client's connections
      */
     public ServiceConnector open() {
         return new Client();
@@ -135,7 +135,7 @@ public final class MemoryService implements AutoCloseable {
     /**
      * Sets whether the service refuses new connections.
      *
-     * @param gone whether the service is gone
+     * @param gone true to refuse new connections
      */
     public void beUnreachable(boolean gone) {
         unreachable = gone;
@@ -149,7 +149,7 @@ public final class MemoryService implements AutoCloseable {
     /**
      * Sets whether outgoing messages are held back; calls are still executed, and the messages are sent afterwards.
      *
-     * @param hold whether to hold it back
+     * @param hold true to hold messages back
      */
     public void holdBack(boolean hold) {
         change(() -> table.holdBack(hold));
@@ -173,9 +173,9 @@ public final class MemoryService implements AutoCloseable {
     /**
      * Applies a function to the table, on the table's thread.
      *
-     * @param question what to ask it
-     * @param <T> what comes of it
-     * @return the answer, which must not be a part of the table
+     * @param question the function to apply
+     * @param <T> the type of the result
+     * @return the result, which must not be part of the table
      */
     public <T> T look(Function<LockTable, T> question) {
         return ask(one -> question.apply(one.table()));
@@ -184,7 +184,7 @@ public final class MemoryService implements AutoCloseable {
     /**
      * Returns the number of commands applied to the table, which excludes heartbeats.
      *
-     * @return their number
+     * @return the number of commands
      */
     public long applied() {
         return ask(MemoryServiceEngine::applied);

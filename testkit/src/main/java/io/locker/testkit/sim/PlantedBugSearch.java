@@ -12,8 +12,8 @@ import java.util.Set;
  * A search for a planted bug, with the kind of world that contains it and the checks that may detect it.
  *
  * @param bug the bug
- * @param world the kind of world it lives in
- * @param finders the checkers that may notice it first
+ * @param world the kind of world that contains the bug
+ * @param finders the checks that may detect the bug first
  */
 public record PlantedBugSearch(PlantedBug bug, SimulatedBackendKind world, Set<CheckedProperty> finders) {
     private static final int MOST_SEEDS = 2_000;
@@ -22,9 +22,9 @@ public record PlantedBugSearch(PlantedBug bug, SimulatedBackendKind world, Set<C
      * Creates a search.
      *
      * @param bug the bug
-     * @param world the kind of world it lives in
-     * @param first a checker that may notice it first
-     * @param others more of them
+     * @param world the kind of world that contains the bug
+     * @param first a check that may detect the bug first
+     * @param others further such checks
      * @return the search
      */
     public static PlantedBugSearch of(

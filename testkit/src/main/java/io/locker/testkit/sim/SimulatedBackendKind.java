@@ -31,10 +31,10 @@ public interface SimulatedBackendKind {
     /**
      * Creates a world.
      *
-     * @param seed what all that happens follows from
-     * @param bugs what is wrong in it on purpose
+     * @param seed the seed that determines the whole run
+     * @param bugs the bugs to plant
      * @param keepsText whether its trace is kept as text
-     * @return the world, before anything has happened
+     * @return the world, which has not run yet
      */
     SimulatedWorld open(long seed, Set<PlantedBug> bugs, boolean keepsText);
 }

@@ -13,11 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one simulated world from one seed: clients, network, clocks, faults, and a store, a log or a service. The same
- * seed gives the same run on every machine and every Java.
+ * seed produces the same run on every machine and Java version.
  *
- * <p>Everything that decides about locks in it is the code that runs in production: the lock state machine, the store
- * protocol's lock clients and the keeper of sessions. Simulated are time, the network, the store or the log, and the
- * callers.
+ * <p>All locking decisions are made by production code: the lock state machine, the store protocol's lock clients and
+ * the session lifecycle. Time, the network, the store or log, and the callers are simulated.
  */
 public final class Simulation {
     /** How many lines of a trace a report shows. */
@@ -59,18 +58,18 @@ public final class Simulation {
     /**
      * The result of a run.
      *
-     * @param hash a hash of all that happened, equal for equal runs
-     * @param counts how much happened
-     * @param failure what must not have happened; null if nothing did. A {@link Violation} unless the code under test
-     *     threw
-     * @param trace what happened, line by line; empty unless it was asked for
+     * @param hash a hash of all events, equal for identical runs
+     * @param counts the statistics of the run
+     * @param failure the failure, or null if there was none; a {@link Violation} unless the code under test threw an
+     *     exception
+     * @param trace the events, one per line; empty unless the trace was requested
      */
     public record Verdict(
             long hash, Counts counts, @Nullable RuntimeException failure, List<String> trace) {
         /**
          * Returns whether the run ended without a failure.
          *
-         * @return whether the run is as it should be
+         * @return true if there was no failure
          */
         public boolean isGood() {
             return failure == null;
@@ -80,10 +79,10 @@ public final class Simulation {
     /**
      * The statistics of a run.
      *
-     * @param events events of the timeline
-     * @param grants claims that were granted
-     * @param faults faults beyond those of the network
-     * @param nanos how much time passed in the world
+     * @param events the number of events that ran
+     * @param grants the number of claims granted
+     * @param faults the number of injected faults, excluding network faults
+     * @param nanos the elapsed simulated time, in nanoseconds
      */
     public record Counts(long events, long grants, long faults, long nanos) {
         Counts plus(Counts other) {
@@ -107,9 +106,9 @@ public final class Simulation {
     /**
      * Creates a simulation.
      *
-     * @param kind what clients agree through
+     * @param kind the kind of backend
      * @param seed the seed
-     * @param bugs what is wrong in it on purpose
+     * @param bugs the bugs to plant
      */
     public Simulation(SimulatedBackendKind kind, long seed, Set<PlantedBug> bugs) {
         this.kind = kind;
@@ -124,7 +123,7 @@ public final class Simulation {
     /**
      * Runs the simulation.
      *
-     * @return what came of it
+     * @return the result
      */
     public Verdict run() {
         return run(false);
@@ -133,7 +132,7 @@ public final class Simulation {
     /**
      * Runs the simulation and keeps its trace as text.
      *
-     * @return what came of it, with the trace
+     * @return the result, including the trace
      */
     public Verdict replay() {
         return run(true);
@@ -162,7 +161,7 @@ public final class Simulation {
     /**
      * Reruns the simulation and returns a report for diagnosing a failure.
      *
-     * @return the seed, the scenario, the last events, what must not have happened, and how to see the whole trace
+     * @return the seed, the scenario, the last events, the failure, and how to see the whole trace
      */
     public String report() {
         Verdict verdict = replay();
@@ -189,7 +188,7 @@ public final class Simulation {
     /**
      * Returns the command that reproduces the full trace.
      *
-     * @return a command to give in the root of the repository
+     * @return a command to run in the root of the repository
      */
     public String replayCommand() {
         String command = "./mvnw -q -Dfast -pl " + kind.module() + " -am test -Dtest=" + kind.replayTest()

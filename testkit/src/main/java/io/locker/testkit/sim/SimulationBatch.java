@@ -11,8 +11,8 @@ import java.util.stream.LongStream;
  * A range of seeds, each of which defines one simulated world, to be run on all processors.
  *
  * @param first the first seed
- * @param count how many seeds
- * @param worlds makes a simulation of a seed
+ * @param count the number of seeds
+ * @param worlds a function that creates the simulation for a seed
  */
 public record SimulationBatch(long first, long count, LongFunction<Simulation> worlds) {
     private static final double NANOS = 1e9;
@@ -21,7 +21,7 @@ public record SimulationBatch(long first, long count, LongFunction<Simulation> w
      * Creates a batch of worlds that need no server.
      *
      * @param first the first seed
-     * @param count how many seeds
+     * @param count the number of seeds
      */
     public SimulationBatch(long first, long count) {
         this(first, count, Simulation::new);
@@ -30,10 +30,10 @@ public record SimulationBatch(long first, long count, LongFunction<Simulation> w
     /**
      * The combined result of a batch.
      *
-     * @param seeds how many worlds were run
-     * @param counts how much happened in all of them
-     * @param hash a hash of all that happened, equal for equal runs in whatever order
-     * @param bad the seeds of the worlds in which something happened that must not, in order
+     * @param seeds the number of worlds that ran
+     * @param counts the combined statistics of all runs
+     * @param hash a hash of all events, equal for identical runs regardless of their order
+     * @param bad the seeds of the failed runs, in order
      */
     public record Tally(long seeds, Simulation.Counts counts, long hash, List<Long> bad) {
         private static final Tally NOTHING = new Tally(0, new Simulation.Counts(0, 0, 0, 0), 0, List.of());
@@ -56,7 +56,7 @@ public record SimulationBatch(long first, long count, LongFunction<Simulation> w
         /**
          * Returns a one-line summary of the batch.
          *
-         * @param elapsed how long it took
+         * @param elapsed the running time of the batch
          * @return one line
          */
         public String summary(Duration elapsed) {
@@ -78,7 +78,7 @@ public record SimulationBatch(long first, long count, LongFunction<Simulation> w
     /**
      * Runs all seeds of this batch.
      *
-     * @return what came of them
+     * @return the combined result
      */
     public Tally run() {
         return LongStream.range(first, first + count)

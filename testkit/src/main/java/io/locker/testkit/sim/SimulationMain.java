@@ -17,7 +17,7 @@ public final class SimulationMain {
     /**
      * Runs the simulations that the arguments select.
      *
-     * @param args the first seed, and how many; or one seed
+     * @param args the first seed and the number of seeds, or a single seed
      */
     public static void main(String[] args) {
         PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);

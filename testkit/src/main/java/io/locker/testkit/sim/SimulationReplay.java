@@ -24,7 +24,7 @@ public final class SimulationReplay {
     /**
      * Replays the simulation, and fails if it detects a violation.
      *
-     * @param worlds makes a simulation of a seed with bugs
+     * @param worlds a function that creates the simulation for a seed and a set of planted bugs
      * @throws IOException if the trace cannot be written
      */
     public static void run(BiFunction<Long, Set<PlantedBug>, Simulation> worlds) throws IOException {

@@ -24,12 +24,12 @@ public final class SimMerging {
     private int computations;
 
     /**
-     * Prepares merging in a world. One world in ten has any, because real threads are slow; every world has it if a bug
-     * of merging is planted.
+     * Prepares merging in a world. Only one world in ten uses merging, because real threads are slow; every world uses
+     * it if a merging bug is planted.
      *
      * @param world the world
      * @param seed its seed
-     * @param bugs what is wrong in it on purpose
+     * @param bugs the bugs to plant
      */
     public SimMerging(CallerEnvironment world, long seed, Set<PlantedBug> bugs) {
         this.world = world;
@@ -57,7 +57,7 @@ public final class SimMerging {
     /**
      * Returns whether a caller is waiting or a worker is running in a live process.
      *
-     * @return whether one does
+     * @return true if any caller is waiting or any worker is running
      */
     public boolean isBusy() {
         return clients.stream().anyMatch(SimMergingClient::isBusy);

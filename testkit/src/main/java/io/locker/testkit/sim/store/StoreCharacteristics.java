@@ -10,7 +10,7 @@ import java.util.Set;
  * @param liveness how it knows who lives
  * @param hasTime whether its answers carry its time
  * @param loses whether it may lose its last writes, or all
- * @param bugs what is wrong with it on purpose
+ * @param bugs the bugs to plant
  */
 record StoreCharacteristics(
         Revisions revisions, Liveness liveness, boolean hasTime, boolean loses, Set<PlantedBug> bugs) {

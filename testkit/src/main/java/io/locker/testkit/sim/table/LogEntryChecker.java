@@ -38,7 +38,7 @@ public final class LogEntryChecker {
     /**
      * Creates a checker for an empty log.
      *
-     * @param broken hears the tokens of holds that are broken by force
+     * @param broken a callback that receives the token of each hold that is broken
      */
     public LogEntryChecker(LongConsumer broken) {
         this.broken = broken;
@@ -51,9 +51,9 @@ public final class LogEntryChecker {
     /**
      * Records that a command was applied, and checks its effect.
      *
-     * @param table what it was applied to
+     * @param table the table to which the command was applied
      * @param command the command
-     * @param step what came of it
+     * @param step the result of the command
      */
     public void applied(LockTable table, Command command, LockTable.CommandResult step) {
         try {
@@ -126,7 +126,7 @@ public final class LogEntryChecker {
     /**
      * Records that the log has lost its latest entries.
      *
-     * @param table what is left
+     * @param table the table after the loss
      */
     public void restored(LockTable table) {
         books.forEach((name, book) -> {

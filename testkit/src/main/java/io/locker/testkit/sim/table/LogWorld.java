@@ -21,8 +21,8 @@ public final class LogWorld extends TableWorld {
     /**
      * Creates a world.
      *
-     * @param seed what all that happens follows from
-     * @param bugs what is wrong in it on purpose
+     * @param seed the seed that determines the whole run
+     * @param bugs the bugs to plant
      * @param keepsText whether its trace is kept as text
      */
     public LogWorld(long seed, Set<PlantedBug> bugs, boolean keepsText) {

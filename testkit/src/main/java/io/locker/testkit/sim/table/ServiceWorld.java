@@ -16,10 +16,11 @@ public final class ServiceWorld extends TableWorld {
     /**
      * Creates a world.
      *
-     * @param seed what all that happens follows from
-     * @param bugs what is wrong in it on purpose
+     * @param seed the seed that determines the whole run
+     * @param bugs the bugs to plant
      * @param keepsText whether its trace is kept as text
-     * @param opener makes the service, which takes machines, networks and chance from the world
+     * @param opener a function that creates the service, which obtains its machines, networks and random numbers from
+     *     the world
      */
     public ServiceWorld(
             long seed, Set<PlantedBug> bugs, boolean keepsText, Function<ServiceWorld, SimLockService> opener) {

@@ -7,8 +7,8 @@ import io.locker.testkit.sim.world.SeededRandom;
 import java.util.Optional;
 
 /**
- * The service that the processes of a {@link ServiceWorld} use. The network between them is the world's; what happens
- * inside the service is its own.
+ * The service that the processes of a {@link ServiceWorld} use. The world simulates the network between the processes
+ * and the service; the service simulates its own internals.
  */
 public interface SimLockService {
 
@@ -18,15 +18,15 @@ public interface SimLockService {
     /**
      * Opens a connection for a process.
      *
-     * @param listener hears what the service says; the world carries it to the process
-     * @return where to say what the process says; empty if nobody is there who serves
+     * @param listener the receiver of the service's messages, which the world delivers to the process
+     * @return the receiver of the process's messages; empty if no server is available
      */
     Optional<ServiceConnection> connect(ServiceListener listener);
 
     /**
      * Injects a fault into the service.
      *
-     * @param dice decides what it is
+     * @param dice the random number generator that selects the fault
      */
     void fail(SeededRandom dice);
 
@@ -36,7 +36,7 @@ public interface SimLockService {
     /**
      * Returns the service's authoritative lock table.
      *
-     * @return the table that counts
+     * @return the lock table
      */
     LockTable table();
 }

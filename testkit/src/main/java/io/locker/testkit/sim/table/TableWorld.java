@@ -107,8 +107,8 @@ public abstract class TableWorld implements SimulatedWorld {
     /**
      * Starts a machine whose clock has this world's drift.
      *
-     * @param own its chance
-     * @return a process on it
+     * @param own the machine's own random number generator
+     * @return a process on the machine
      */
     public final SimProcess newHost(SeededRandom own) {
         LocalClock clock = new LocalClock(
@@ -119,7 +119,7 @@ public abstract class TableWorld implements SimulatedWorld {
     /**
      * Creates a link with this world's network conditions, which becomes reliable once the faults have ended.
      *
-     * @param own its chance
+     * @param own the link's own random number generator
      * @return the link of one process
      */
     public final NetworkLink newLink(SeededRandom own) {
@@ -258,7 +258,7 @@ public abstract class TableWorld implements SimulatedWorld {
     /**
      * Returns the random number generator of this world.
      *
-     * @return the dice
+     * @return the generator
      */
     public final SeededRandom dice() {
         return dice;

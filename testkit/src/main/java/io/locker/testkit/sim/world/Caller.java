@@ -59,10 +59,10 @@ public final class Caller {
     /**
      * Creates an idle caller.
      *
-     * @param world where it lives
+     * @param world the caller's environment
      * @param client its process
-     * @param number names it
-     * @param dice its own chance
+     * @param number the number that identifies the caller
+     * @param dice its own random number generator
      */
     public Caller(CallerEnvironment world, CallerProcess client, int number, SeededRandom dice) {
         this.world = world;
@@ -75,7 +75,7 @@ public final class Caller {
     /**
      * Enables this caller to occasionally request a second lock while it holds one.
      *
-     * @return what wants the second
+     * @return the caller that requests the second lock
      */
     public Caller nests() {
         Caller second = new Caller(world, client, number, dice.split());
@@ -113,7 +113,7 @@ public final class Caller {
     /**
      * Returns the time at which this caller entered its current state.
      *
-     * @return true time
+     * @return the true time
      */
     public long since() {
         return since;
@@ -135,7 +135,7 @@ public final class Caller {
      * Returns whether the given claim is this caller's current claim.
      *
      * @param id the claim
-     * @return false also once the caller has heard of its end
+     * @return true if it is the current claim; false once the caller has been notified of its end
      */
     public boolean has(ClaimId id) {
         return state != State.IDLE && id.equals(claim);
@@ -306,8 +306,8 @@ public final class Caller {
     /**
      * Handles an update about a claim.
      *
-     * @param update what happened
-     * @return whether there will be no more about that claim
+     * @param update the update
+     * @return true if no further updates about that claim will follow
      */
     public boolean hear(ClaimUpdate update) {
         if (claim == null || !claim.equals(update.id())) {
@@ -451,8 +451,8 @@ public final class Caller {
     /**
      * Reports a violation if this caller has waited longer than the bound.
      *
-     * @param bound how long it may wait at most
-     * @param from since when at the earliest
+     * @param bound the maximum wait
+     * @param from the earliest time from which the wait is counted
      */
     public void checkProgress(long bound, long from) {
         boolean waits = state == State.WAITING || state == State.LEAVING;

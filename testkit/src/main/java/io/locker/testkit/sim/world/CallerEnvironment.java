@@ -11,7 +11,7 @@ public interface CallerEnvironment {
     /**
      * Returns the event scheduler of the world.
      *
-     * @return the timeline
+     * @return the scheduler
      */
     EventScheduler timeline();
 
@@ -46,7 +46,7 @@ public interface CallerEnvironment {
     /**
      * Returns the checker that tracks all holds.
      *
-     * @return the ledger
+     * @return the checker
      */
     HoldChecker holds();
 
@@ -54,28 +54,28 @@ public interface CallerEnvironment {
      * Returns whether a bug is planted.
      *
      * @param bug the bug
-     * @return whether it is
+     * @return true if the bug is planted
      */
     boolean has(PlantedBug bug);
 
     /**
      * Returns whether the backend has its own clock.
      *
-     * @return whether a hold can linger
+     * @return true if the backend has a clock, so that a hold can linger
      */
     boolean hasTime();
 
     /**
      * Returns whether the faults have ended.
      *
-     * @return whether they are
+     * @return true if the faults have ended
      */
     boolean isHealed();
 
     /**
      * Returns whether callers must stop starting new operations.
      *
-     * @return whether everybody finishes
+     * @return true if all callers must finish
      */
     boolean isDraining();
 
@@ -100,7 +100,7 @@ public interface CallerEnvironment {
      *
      * @param name the lock
      * @param claim the claim
-     * @param askedAt when it asked, in true time
+     * @param askedAt the true time of the request
      */
     void busy(LockName name, ClaimId claim, long askedAt);
 
@@ -117,7 +117,7 @@ public interface CallerEnvironment {
      * Sends a write to the resource that a lock protects.
      *
      * @param client the process that writes
-     * @param holding the hold with whose token it writes
+     * @param holding the hold whose token accompanies the write
      */
     void write(CallerProcess client, Holding holding);
 }

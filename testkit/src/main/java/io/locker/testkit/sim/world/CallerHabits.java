@@ -3,13 +3,13 @@ package io.locker.testkit.sim.world;
 import io.locker.protocol.LockOperation;
 
 /**
- * The behaviour of the callers in a world. Times are in nanoseconds, chances in a thousand.
+ * The behaviour of the callers in a world. Times are in nanoseconds, and probabilities are in thousandths.
  *
- * @param pace how long they take
- * @param impatient how many claims are withdrawn if they wait too long
- * @param breaks how often somebody breaks a lock by force
- * @param together how many claims are over several locks
- * @param nested how often a holder wants another lock while it holds one
+ * @param pace the delays and the number of operations
+ * @param impatient the probability that a claim is withdrawn if it waits too long
+ * @param breaks the probability that a caller breaks a lock
+ * @param together the probability that a claim covers several locks
+ * @param nested the probability that a holder requests another lock
  */
 public record CallerHabits(Pace pace, int impatient, int breaks, int together, int nested) {
     private static final int MOST_WORKS = 3;
@@ -19,18 +19,18 @@ public record CallerHabits(Pace pace, int impatient, int breaks, int together, i
     /**
      * The maximum delays of a caller, and its number of operations.
      *
-     * @param thinks between two operations
-     * @param holds between two acts of a holder
-     * @param waits for a grant, if impatient
-     * @param operations how often a caller wants a lock at all
+     * @param thinks the maximum delay between two operations
+     * @param holds the maximum delay between two actions of a holder
+     * @param waits the maximum time that an impatient caller waits for a grant
+     * @param operations the total number of times that a caller requests a lock
      */
     public record Pace(long thinks, long holds, long waits, int operations) {}
 
     /**
      * Returns random habits.
      *
-     * @param dice chance
-     * @return habits of callers that want one lock at a time
+     * @param dice the random number generator
+     * @return habits of callers that request one lock at a time
      */
     public static CallerHabits of(SeededRandom dice) {
         if (dice.chance(150)) {
@@ -47,8 +47,8 @@ public record CallerHabits(Pace pace, int impatient, int breaks, int together, i
     /**
      * Returns random habits for callers that hold a lock for longer than a lease.
      *
-     * @param dice chance
-     * @return habits of callers that want one lock at a time
+     * @param dice the random number generator
+     * @return habits of callers that request one lock at a time
      */
     public static CallerHabits ofLongHolders(SeededRandom dice) {
         Pace pace = new Pace(
@@ -62,8 +62,8 @@ public record CallerHabits(Pace pace, int impatient, int breaks, int together, i
     /**
      * Returns a copy of these habits with a random chance of requesting several locks.
      *
-     * @param dice chance
-     * @return the same habits of callers that may want several locks
+     * @param dice the random number generator
+     * @return the copy, whose callers may request several locks
      */
     public CallerHabits withSeveral(SeededRandom dice) {
         return new CallerHabits(pace, impatient, breaks, dice.below(400), dice.below(300));

@@ -14,7 +14,7 @@ public interface CallerProcess {
     /**
      * Returns the number that identifies this process.
      *
-     * @return its number, never used again
+     * @return the number, which is never reused
      */
     int number();
 
@@ -28,7 +28,7 @@ public interface CallerProcess {
     /**
      * Returns the session for new claims.
      *
-     * @return a living session; null while there is none, and then one is opened
+     * @return a live session, or null if there is none, in which case one is opened
      */
     @Nullable
     ClientSession session();
@@ -37,16 +37,16 @@ public interface CallerProcess {
      * Submits an operation on behalf of a caller.
      *
      * @param name the lock
-     * @param operation what is wanted
-     * @param caller who hears the updates about it
+     * @param operation the operation
+     * @param caller the caller that receives the updates about the operation
      */
     void want(LockName name, LockOperation operation, Caller caller);
 
     /**
-     * Submits an operation for a claim with work. Only the {@linkplain #listen listener} hears the updates about it.
+     * Submits an operation for a claim with work. Only the {@linkplain #listen listener} receives the updates about it.
      *
      * @param name the lock
-     * @param operation what is wanted
+     * @param operation the operation
      */
     void submit(LockName name, LockOperation operation);
 
@@ -61,7 +61,8 @@ public interface CallerProcess {
      * Finds the claims that wait with work behind a hold of this process.
      *
      * @param name the lock
-     * @param found takes them, at once or later; never if a service does not answer
+     * @param found a callback that receives the claims, immediately or later; it is never called if a service does not
+     *     respond
      */
     void readWaitingWork(LockName name, Consumer<List<Claim>> found);
 
@@ -82,9 +83,9 @@ public interface CallerProcess {
     long delay();
 
     /**
-     * Collects several operations before sending any of them. That matters only where it changes the requests.
+     * Collects several operations before sending any of them. This matters only if it changes the requests.
      *
-     * @param operations calls {@link #want} for each
+     * @param operations an action that calls {@link #want} for each operation
      */
     default void inOneStep(Runnable operations) {
         operations.run();
@@ -94,14 +95,14 @@ public interface CallerProcess {
      * Redirects the updates about a claim to another caller.
      *
      * @param claim the claim
-     * @param caller who hears them from now on
+     * @param caller the caller that receives the updates from now on
      */
     void hears(ClaimId claim, Caller caller);
 
     /**
      * Returns the callers of this process.
      *
-     * @return all of them
+     * @return all callers
      */
     List<Caller> callers();
 }

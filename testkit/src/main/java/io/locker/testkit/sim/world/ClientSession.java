@@ -25,9 +25,9 @@ public final class ClientSession implements HoldChecker.Validity {
     /**
      * Creates a session that is not open yet.
      *
-     * @param session what to open
+     * @param session the session to open
      * @param clock the clock of its process
-     * @param bugs what is wrong with it on purpose
+     * @param bugs the bugs to plant
      */
     public ClientSession(NewSession session, LocalClock clock, Set<PlantedBug> bugs) {
         this.clock = clock;
@@ -60,7 +60,7 @@ public final class ClientSession implements HoldChecker.Validity {
     /**
      * Returns the request to send to the store now, if any.
      *
-     * @return what to send; null if there is nothing to send now
+     * @return the request, or null if there is nothing to send now
      */
     public @Nullable BackendRequest next() {
         if (outlives()) {
@@ -77,7 +77,7 @@ public final class ClientSession implements HoldChecker.Validity {
     /**
      * Handles the response to the request that {@link #next} returned.
      *
-     * @param response the answer
+     * @param response the response
      */
     public void answer(BackendResponse response) {
         keeper.answer(response, clock.now());
@@ -105,7 +105,7 @@ public final class ClientSession implements HoldChecker.Validity {
      * Handles a response that arrived after its request timed out; a planted bug mistakes it for the response to the
      * latest request.
      *
-     * @param response the answer
+     * @param response the response
      */
     public void lateAnswer(BackendResponse response) {
         if (bugs.contains(PlantedBug.LEASE_FROM_RETRY)
@@ -140,7 +140,7 @@ public final class ClientSession implements HoldChecker.Validity {
     /**
      * Returns whether this session has ended and needs no further requests.
      *
-     * @return whether the backend knows that it is over, or will find out by itself
+     * @return true if the backend knows that the session has ended, or will detect that by itself
      */
     public boolean isEnded() {
         boolean told =
@@ -175,7 +175,7 @@ public final class ClientSession implements HoldChecker.Validity {
     /**
      * Returns whether this session is open and not lost.
      *
-     * @return whether it is
+     * @return true if the session is open and not lost
      */
     public boolean isAlive() {
         return keeper.phase() == SessionLifecycle.Phase.ALIVE;
@@ -184,7 +184,7 @@ public final class ClientSession implements HoldChecker.Validity {
     /**
      * Returns whether the loss of this session must be reported now, which is true at most once.
      *
-     * @return whether it is lost and nobody was told
+     * @return true if the session is lost and the loss has not been reported yet
      */
     public boolean tellsLoss() {
         boolean over = keeper.phase() == SessionLifecycle.Phase.LOST && clock.now() - believed >= 0;

@@ -3,16 +3,16 @@ package io.locker.testkit.sim.world;
 /**
  * The drift of the clocks in a world.
  *
- * @param most by how many millionths they run fast or slow at most
- * @param extreme whether each of them runs as fast or as slow as it can
+ * @param most the maximum drift in either direction, in parts per million
+ * @param extreme whether every clock has the maximum drift, fast or slow
  */
 public record ClockDrift(int most, boolean extreme) {
 
     /**
      * Returns a random drift for one clock.
      *
-     * @param dice chance
-     * @return by how many millionths it runs fast; negative if slow
+     * @param dice the random number generator
+     * @return the drift in parts per million; positive if the clock runs fast, negative if slow
      */
     public long of(SeededRandom dice) {
         if (extreme) {

@@ -5,7 +5,7 @@ import java.util.PriorityQueue;
 
 /**
  * The timeline of a simulated world: a queue of events, each of which runs at its scheduled time. Time passes only from
- * one event to the next. Events of one moment run in the order in which they were planned.
+ * one event to the next. Events with the same time run in the order in which they were scheduled.
  */
 public final class EventScheduler {
     /** One microsecond, in nanoseconds. */
@@ -50,8 +50,8 @@ public final class EventScheduler {
     /**
      * Schedules an event at the given time.
      *
-     * @param at when; a moment that has passed means now
-     * @param act what happens
+     * @param at the time of the event; a time in the past means now
+     * @param act the action to run
      */
     public void at(long at, Runnable act) {
         planned++;
@@ -61,8 +61,8 @@ public final class EventScheduler {
     /**
      * Schedules an event after the given delay.
      *
-     * @param delay how far from now
-     * @param act what happens
+     * @param delay the delay, in nanoseconds
+     * @param act the action to run
      */
     public void after(long delay, Runnable act) {
         at(now + delay, act);
@@ -71,8 +71,8 @@ public final class EventScheduler {
     /**
      * Runs the next event.
      *
-     * @param until the moment at which to stop
-     * @return false if there is none before that moment, which has come then
+     * @param until the time at which to stop
+     * @return false if no event is due by that time, in which case the clock advances to it
      */
     public boolean step(long until) {
         Event next = events.peek();
@@ -90,7 +90,7 @@ public final class EventScheduler {
     /**
      * Runs all events up to the given time.
      *
-     * @param until the moment
+     * @param until the time at which to stop
      */
     public void runUntil(long until) {
         while (step(until)) {

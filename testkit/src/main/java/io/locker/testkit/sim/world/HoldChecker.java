@@ -40,9 +40,9 @@ public final class HoldChecker {
      *
      * @param name the lock
      * @param claim the claim of the caller
-     * @param demand how much of the lock
-     * @param token the token that came with it
-     * @param validity whether it is good
+     * @param demand the mode or permits that the hold has
+     * @param token the fencing token of the hold
+     * @param validity the validity of the hold
      */
     public record Holding(LockName name, ClaimId claim, Demand demand, long token, Validity validity) {}
 

@@ -12,9 +12,9 @@ public final class LocalClock {
     /**
      * Creates a clock.
      *
-     * @param timeline the true time
-     * @param origin what it shows at the beginning
-     * @param drift by how many millionths it runs fast; negative if slow
+     * @param timeline the scheduler that provides the true time
+     * @param origin the initial reading of the clock
+     * @param drift the drift in parts per million; positive if the clock runs fast, negative if slow
      */
     public LocalClock(EventScheduler timeline, long origin, long drift) {
         this.timeline = timeline;
@@ -25,7 +25,7 @@ public final class LocalClock {
     /**
      * Returns the current time of this clock.
      *
-     * @return nanoseconds since some moment
+     * @return nanoseconds since an arbitrary origin
      */
     public long now() {
         return origin + rate(timeline.now() - stoodStill);
@@ -38,8 +38,8 @@ public final class LocalClock {
     /**
      * Returns the true time at which this clock will reach the given time, assuming that it does not stop.
      *
-     * @param local the moment on this clock
-     * @return the earliest true time at which it shows that moment or a later one
+     * @param local the time on this clock
+     * @return the earliest true time at which this clock reads that time or later
      */
     public long trueTimeOf(long local) {
         long shown = local - origin;
@@ -53,7 +53,7 @@ public final class LocalClock {
     /**
      * Excludes a period of elapsed time from this clock, as on a machine that was suspended.
      *
-     * @param nanos how much
+     * @param nanos the length of the period, in nanoseconds
      */
     public void standStill(long nanos) {
         stoodStill += nanos;

@@ -8,7 +8,7 @@ import io.locker.statemachine.Demand;
  * A lock of a simulated world.
  *
  * @param name its name
- * @param kind what it is used as
+ * @param kind the way in which the lock is used
  * @param permits how many permits it has, if it is a semaphore
  */
 public record LockSpec(LockName name, Kind kind, int permits) {
@@ -27,8 +27,8 @@ public record LockSpec(LockName name, Kind kind, int permits) {
     /**
      * Returns a random lock.
      *
-     * @param number what it is called after
-     * @param dice chance
+     * @param number the number in the name of the lock
+     * @param dice the random number generator
      * @return the lock
      */
     public static LockSpec of(int number, SeededRandom dice) {

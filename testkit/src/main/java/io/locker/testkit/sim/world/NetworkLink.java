@@ -1,25 +1,25 @@
 package io.locker.testkit.sim.world;
 
 /**
- * The network between one process and its backend. Each message takes its own time, so that messages overtake each
- * other; it may be lost, or come long after anybody waits for it.
+ * The network between one process and its backend. Each message has its own delay, so messages can overtake each other.
+ * A message may also be lost, or arrive long after the receiver has stopped waiting for it.
  */
 public final class NetworkLink {
     /**
      * The delays and fault rates of a network. Times are in nanoseconds.
      *
-     * @param least the shortest time a message takes
-     * @param most the longest time a message takes, unless it is late
-     * @param lost how many messages in a thousand are lost
-     * @param late how many messages in a thousand are late
-     * @param latest how late a message can be
+     * @param least the minimum delay of a message
+     * @param most the maximum delay of a message that is not late
+     * @param lost the probability that a message is lost, in thousandths
+     * @param late the probability that a message is late, in thousandths
+     * @param latest the maximum delay of a late message
      */
     public record NetworkConditions(long least, long most, int lost, int late, long latest) {
         /**
          * Returns random network conditions.
          *
-         * @param dice chance
-         * @return how it behaves
+         * @param dice the random number generator
+         * @return the conditions
          */
         public static NetworkConditions of(SeededRandom dice) {
             long least = dice.between(50, 2_000) * EventScheduler.MICRO;
@@ -33,8 +33,8 @@ public final class NetworkLink {
         /**
          * Returns random network conditions with minimal delays in the absence of faults.
          *
-         * @param dice chance
-         * @return how it behaves
+         * @param dice the random number generator
+         * @return the conditions
          */
         public static NetworkConditions ofFastMessages(SeededRandom dice) {
             long least = dice.between(10, 50) * EventScheduler.MICRO;
@@ -45,7 +45,7 @@ public final class NetworkLink {
         /**
          * Returns a copy of these conditions in which all messages are late.
          *
-         * @return nothing lost, everything late
+         * @return conditions in which no message is lost and every message is late
          */
         public NetworkConditions slow() {
             return new NetworkConditions(least, most, 0, 1_000, latest);
@@ -54,7 +54,7 @@ public final class NetworkLink {
         /**
          * Returns a copy of these conditions without faults.
          *
-         * @return nothing lost, nothing late
+         * @return conditions in which no message is lost or late
          */
         public NetworkConditions fair() {
             return new NetworkConditions(least, most, 0, 0, latest);
@@ -72,8 +72,8 @@ public final class NetworkLink {
     /**
      * Creates a connected link.
      *
-     * @param dice its own chance
-     * @param weather how it behaves
+     * @param dice its own random number generator
+     * @param weather the network conditions
      */
     public NetworkLink(SeededRandom dice, NetworkConditions weather) {
         this.dice = dice;
@@ -94,7 +94,7 @@ public final class NetworkLink {
     /**
      * Sets the network conditions.
      *
-     * @param next from now on
+     * @param next the new conditions
      */
     public void weather(NetworkConditions next) {
         weather = next;
@@ -112,8 +112,8 @@ public final class NetworkLink {
     /**
      * Returns the delay of a message that is sent now, or {@link #NEVER} if it is lost.
      *
-     * @param out whether it comes from the process
-     * @return after how many nanoseconds it arrives, or {@link #NEVER}
+     * @param out true if the process is the sender
+     * @return the delay in nanoseconds, or {@link #NEVER}
      */
     public long fate(boolean out) {
         if (out ? outCut : inCut) {

@@ -18,8 +18,8 @@ public final class OrderedDelivery {
     /**
      * Creates a channel with no pending actions.
      *
-     * @param timeline the true time
-     * @param receiver runs things when it is able to, perhaps in another order, such as {@link SimProcess#run}
+     * @param timeline the scheduler that provides the true time
+     * @param receiver an executor that runs actions when it can, possibly out of order, such as {@link SimProcess#run}
      */
     public OrderedDelivery(EventScheduler timeline, Consumer<Runnable> receiver) {
         this.timeline = timeline;
@@ -29,8 +29,8 @@ public final class OrderedDelivery {
     /**
      * Sends an action, to be delivered after the given delay.
      *
-     * @param delay how long it takes, unless what was sent before takes longer
-     * @param act what happens then
+     * @param delay the delay, which is extended if an earlier action arrives later
+     * @param act the action to deliver
      */
     public void after(long delay, Runnable act) {
         last = Math.max(last, timeline.now() + delay);

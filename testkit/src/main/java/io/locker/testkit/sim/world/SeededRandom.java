@@ -18,7 +18,7 @@ public final class SeededRandom {
     /**
      * Creates a generator with the given seed.
      *
-     * @param seed what all throws follow from
+     * @param seed the seed that determines the sequence
      */
     public SeededRandom(long seed) {
         state = seed;
@@ -28,7 +28,7 @@ public final class SeededRandom {
      * Mixes the bits of a number, so that similar inputs produce very different results.
      *
      * @param value the number
-     * @return another one
+     * @return the mixed value
      */
     public static long mix(long value) {
         long first = (value ^ (value >>> 30)) * FIRST_MIX;
@@ -39,7 +39,7 @@ public final class SeededRandom {
     /**
      * Returns a new generator that is independent of this one.
      *
-     * @return the other dice
+     * @return the new generator
      */
     public SeededRandom split() {
         return new SeededRandom(mix(next()));
@@ -48,7 +48,7 @@ public final class SeededRandom {
     /**
      * Returns 64 random bits.
      *
-     * @return any number
+     * @return a random {@code long} value
      */
     public long next() {
         state += GOLDEN_GAMMA;
@@ -58,8 +58,8 @@ public final class SeededRandom {
     /**
      * Returns a random number from zero (inclusive) to the bound (exclusive).
      *
-     * @param bound more than zero
-     * @return a number from 0 to below the bound
+     * @param bound the upper bound, which must be positive
+     * @return a number that is at least 0 and less than the bound
      */
     public int below(int bound) {
         return (int) Long.remainderUnsigned(next(), bound);
@@ -68,9 +68,9 @@ public final class SeededRandom {
     /**
      * Returns a random number in the given inclusive range.
      *
-     * @param least the least
-     * @param most the most, not less than the least
-     * @return a number from the least to the most
+     * @param least the lower bound
+     * @param most the upper bound, not less than the lower bound
+     * @return a number between the bounds, inclusive
      */
     public long between(long least, long most) {
         return least + Long.remainderUnsigned(next(), most - least + 1);
@@ -79,8 +79,8 @@ public final class SeededRandom {
     /**
      * Returns {@code true} with the given probability, in thousandths.
      *
-     * @param permille how often in a thousand
-     * @return whether it happens
+     * @param permille the probability, in thousandths
+     * @return true with that probability
      */
     public boolean chance(int permille) {
         return permille > 0 && below(1000) < permille;
@@ -89,9 +89,9 @@ public final class SeededRandom {
     /**
      * Returns a random element of a list.
      *
-     * @param things the things; at least one
-     * @param <T> their type
-     * @return one of them
+     * @param things the list, which must not be empty
+     * @param <T> the type of the elements
+     * @return the chosen element
      */
     public <T> T pick(List<T> things) {
         return things.get(below(things.size()));

@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A simulated resource that accepts a write only if its token is at least as great as any token seen before. What it
- * accepted is judged by itself, so that a resource without a guard is noticed.
+ * A simulated resource that accepts a write only if its token is at least as great as any token seen before. It checks
+ * the accepted writes independently of the guard, so that a missing guard is detected.
  */
 public final class SimFencedResource {
     private final Trace trace;
@@ -17,8 +17,8 @@ public final class SimFencedResource {
     /**
      * Creates a resource.
      *
-     * @param trace where to note what happens
-     * @param guarded whether it looks at tokens at all
+     * @param trace the trace in which to record events
+     * @param guarded whether the resource refuses outdated tokens
      */
     public SimFencedResource(Trace trace, boolean guarded) {
         this.trace = trace;
@@ -28,7 +28,7 @@ public final class SimFencedResource {
     /**
      * Handles a write with the given token.
      *
-     * @param name what the lock is called
+     * @param name the name of the lock
      * @param token the token of the hold that wrote
      */
     public void write(String name, long token) {

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A process that can freeze and crash. What is to happen on it waits while it is frozen, and then happens in any order;
- * what was to happen before a crash never does.
+ * A process that can freeze and crash. Actions that become due while it is frozen are deferred, and later run in any
+ * order. Actions that are pending when it crashes never run.
  */
 public final class SimProcess {
     private final EventScheduler timeline;
@@ -20,8 +20,8 @@ public final class SimProcess {
     /**
      * Starts a process.
      *
-     * @param timeline the true time
-     * @param dice its own chance
+     * @param timeline the scheduler that provides the true time
+     * @param dice its own random number generator
      * @param clock its clock
      */
     public SimProcess(EventScheduler timeline, SeededRandom dice, LocalClock clock) {
@@ -42,8 +42,8 @@ public final class SimProcess {
     /**
      * Schedules an action of this process after the given delay.
      *
-     * @param delay how far from now
-     * @param act what it does
+     * @param delay the delay, in nanoseconds
+     * @param act the action to run
      */
     public void after(long delay, Runnable act) {
         timeline.after(delay, () -> run(act));
@@ -52,8 +52,8 @@ public final class SimProcess {
     /**
      * Schedules an action of this process for the given time on its own clock.
      *
-     * @param local the moment
-     * @param act what it does
+     * @param local the time on the clock of this process
+     * @param act the action to run
      */
     public void atLocal(long local, Runnable act) {
         timeline.at(clock.trueTimeOf(local), () -> run(act));
@@ -62,7 +62,7 @@ public final class SimProcess {
     /**
      * Runs an action on this process now, or when the process is thawed.
      *
-     * @param act what it does
+     * @param act the action to run
      */
     public void run(Runnable act) {
         if (gone) {
@@ -78,7 +78,7 @@ public final class SimProcess {
     /**
      * Freezes this process.
      *
-     * @param withClock whether its clock stands still too, as on a machine that is suspended
+     * @param withClock whether its clock also stops, as on a suspended machine
      */
     public void freeze(boolean withClock) {
         frozen = true;
@@ -111,7 +111,7 @@ public final class SimProcess {
     /**
      * Returns whether this process is frozen.
      *
-     * @return whether it does
+     * @return true if this process is frozen
      */
     public boolean isFrozen() {
         return frozen;
@@ -120,7 +120,7 @@ public final class SimProcess {
     /**
      * Returns whether this process has ended.
      *
-     * @return whether it has
+     * @return true if this process has ended
      */
     public boolean isGone() {
         return gone;

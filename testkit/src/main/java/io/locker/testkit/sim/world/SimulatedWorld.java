@@ -9,7 +9,7 @@ public interface SimulatedWorld extends CallerEnvironment {
     /**
      * Returns the number of injected faults.
      *
-     * @return the number, without those of the network
+     * @return the number of faults, excluding network faults
      */
     long faults();
 }

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Checks the numbers that are assigned to tickets. They begin anew when nobody is at a lock. */
+/** Checks the numbers that are assigned to tickets. Numbering restarts when a lock has no claims. */
 public final class TicketNumberCheck {
     private final Map<LockName, Map<Long, ClaimId>> told = new HashMap<>();
 
@@ -26,7 +26,7 @@ public final class TicketNumberCheck {
      * @param name the lock
      * @param claim the ticket's claim
      * @param number the number
-     * @param isThere whether a claim is at the lock now
+     * @param isThere a predicate that tests whether a claim is currently at the lock
      */
     public void told(LockName name, ClaimId claim, long number, Predicate<ClaimId> isThere) {
         if (closed || !isThere.test(claim)) {

@@ -54,7 +54,7 @@ public final class TokenOrderCheck {
      * Returns the tokens that a claim received, in order.
      *
      * @param claim the claim
-     * @return its tokens; its holder may not have heard of the last ones
+     * @return the tokens; the holder may not have been notified of the latest ones
      */
     public List<Long> of(ClaimId claim) {
         return byClaim.getOrDefault(claim, List.of());

@@ -14,7 +14,7 @@ public final class Trace {
     /**
      * Creates an empty trace.
      *
-     * @param timeline the time of the world
+     * @param timeline the scheduler that provides the true time
      * @param keepsText whether to keep the text too
      */
     public Trace(EventScheduler timeline, boolean keepsText) {
@@ -25,9 +25,9 @@ public final class Trace {
     /**
      * Records an event with a numeric detail.
      *
-     * @param what what it is, in constant words
-     * @param who whom it happened to, as a number
-     * @param detail a number that says more
+     * @param what a constant description of the event
+     * @param who the number that identifies the subject of the event
+     * @param detail a number that gives further detail
      */
     public void note(String what, long who, long detail) {
         mix(what.hashCode());
@@ -39,9 +39,9 @@ public final class Trace {
     /**
      * Records an event with a textual detail.
      *
-     * @param what what it is, in constant words
-     * @param who whom it happened to, as a number
-     * @param text what says more
+     * @param what a constant description of the event
+     * @param who the number that identifies the subject of the event
+     * @param text a text that gives further detail
      */
     public void note(String what, long who, @Nullable String text) {
         mix(what.hashCode());
@@ -53,9 +53,9 @@ public final class Trace {
     /**
      * Records an event whose detail appears in the text but not in the hash.
      *
-     * @param what what it is, in constant words
-     * @param who whom it happened to, as a number
-     * @param detail what says more; not part of the hash, because making a text of it takes long
+     * @param what a constant description of the event
+     * @param who the number that identifies the subject of the event
+     * @param detail further detail, which is excluded from the hash because converting it to text is slow
      */
     public void detail(String what, long who, @Nullable Object detail) {
         mix(what.hashCode());

@@ -9,8 +9,8 @@ public final class Violation extends RuntimeException {
     /**
      * Creates a violation of the given property.
      *
-     * @param checker who noticed
-     * @param message one constant sentence, then fields
+     * @param checker the violated property
+     * @param message a constant sentence followed by key=value fields
      */
     public Violation(CheckedProperty checker, String message) {
         super(message);
@@ -20,7 +20,7 @@ public final class Violation extends RuntimeException {
     /**
      * Returns the property that was violated.
      *
-     * @return the checker
+     * @return the property
      */
     public CheckedProperty checker() {
         return checker;
