@@ -35,27 +35,28 @@ public final class Benchmarks {
     private static Map<String, Kind> kinds() {
         Map<String, Kind> kinds = new LinkedHashMap<>();
         kinds.put(
-                "commits", new Kind("file: uncontended, against bare SQLite commits", UncontendedFileStoreTrial::new));
+                "commits",
+                new Kind("file: uncontended, compared with bare SQLite commits", UncontendedFileStoreTrial::new));
         kinds.put("handover", new Kind("file: one lock, several processes and threads", HandOverTrial::new));
-        kinds.put("crash", new Kind("file: from the kill of a holder to the next holder", FileKilledHolderTrial::new));
-        kinds.put("peers", new Kind("new names and turns, beside other libraries' locks", LibrariesTrial::new));
-        kinds.put("kept", new Kind("kept locks on each backend, beside other libraries", KeptLockTrial::new));
-        kinds.put("queue", new Kind("redis: and postgresql:, the bytes of a long queue", QueueTrafficTrial::new));
-        kinds.put("merge", new Kind("one row and many callers: a lock for each, beside merging", MergeTrial::new));
-        kinds.put("stream", new Kind("rabbitmq: against a message through a bare stream", LogOverheadTrial::ofStream));
-        kinds.put("topic", new Kind("kafka: against a record through a bare topic", LogOverheadTrial::ofTopic));
+        kinds.put("crash", new Kind("file: time from killing a holder to the next grant", FileKilledHolderTrial::new));
+        kinds.put("peers", new Kind("new names and contention, compared with other libraries", LibrariesTrial::new));
+        kinds.put("kept", new Kind("kept locks per backend, compared with other libraries", KeptLockTrial::new));
+        kinds.put("queue", new Kind("redis: and postgresql: network traffic of a long queue", QueueTrafficTrial::new));
+        kinds.put("merge", new Kind("many callers on one row: locking compared with merging", MergeTrial::new));
+        kinds.put("stream", new Kind("rabbitmq: compared with a bare stream message", LogOverheadTrial::ofStream));
+        kinds.put("topic", new Kind("kafka: compared with a bare topic record", LogOverheadTrial::ofTopic));
         kinds.put(
-                "server", new Kind("locker: on its own server, beside etcd and ZooKeeper", ServerComparisonTrial::new));
+                "server", new Kind("locker: server compared with etcd and ZooKeeper", ServerComparisonTrial::new));
         kinds.put(
                 "crowd",
                 new Kind("locker: many locks, sessions and waiting claims on one node", NodeCapacityTrial::new));
-        kinds.put("start", new Kind("./locker run against the start of a bare JVM", CommandStartupTrial::new));
+        kinds.put("start", new Kind("./locker run compared with bare JVM startup", CommandStartupTrial::new));
         kinds.put("memory", new Kind("heap for each hold and each waiting claim", HeapUsageTrial::new));
         kinds.put("names", new Kind("a store: many awaited and held names in one client", ManyNamesTrial::new));
         kinds.put("idle", new Kind("processor time of clients that only hold a lock", IdleClientTrial::new));
         kinds.put(
                 "faults",
-                new Kind("what holds and waiters survive, beside Redisson and Curator", FaultMatrixTrial::new));
+                new Kind("fault tolerance, compared with Redisson and Curator", FaultMatrixTrial::new));
         return kinds;
     }
 
@@ -89,7 +90,7 @@ public final class Benchmarks {
         if (rest.stream().anyMatch(HELP::contains)) {
             Settings usual = Settings.parse(List.of());
             Prepared unused = Prepared.of(kind, usual);
-            out.println(name + ": " + kind.shows() + ". Its settings, and what they are unless given:");
+            out.println(name + ": " + kind.shows() + ". Settings and their defaults:");
             out.print(usual.describe());
             return 0;
         }
@@ -98,7 +99,7 @@ public final class Benchmarks {
             prepared = Prepared.of(kind, Settings.parse(rest));
         } catch (IllegalArgumentException e) {
             err.println(e.getMessage());
-            err.println("Its settings: " + name + " --help");
+            err.println("To list the settings, run: " + name + " --help");
             return MISUSED;
         }
         prepared.run(new Report(name, out));
@@ -123,13 +124,13 @@ public final class Benchmarks {
     }
 
     private static String usage() {
-        StringBuilder text = new StringBuilder("Name a benchmark:\n");
+        StringBuilder text = new StringBuilder("Specify a benchmark:\n");
         text.append("  machine   the lock state machine, its documents and the client alone (JMH and its options)\n");
         KINDS.forEach((name, kind) -> text.append("  ")
                 .append(String.format("%-9s ", name))
                 .append(kind.shows())
                 .append('\n'));
-        return text.append("Settings are written as --seconds=10; a benchmark says which it has with --help.")
+        return text.append("Settings have the form --seconds=10. Add --help to a benchmark's name to list them.")
                 .toString();
     }
 }

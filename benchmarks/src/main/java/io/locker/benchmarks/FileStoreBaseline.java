@@ -33,7 +33,7 @@ final class FileStoreBaseline implements AutoCloseable {
         SwapResult written = swap(0, DOCUMENT);
         SwapResult removed = swap(written.record().revision(), null);
         if (!written.applied() || !removed.applied()) {
-            throw new IllegalStateException("A write was refused although nobody else writes.");
+            throw new IllegalStateException("A write was refused although there is no other writer.");
         }
     }
 

@@ -29,7 +29,7 @@ final class HandOverTrial implements Trial {
         static Shape parse(String text) {
             if (!text.matches("[1-9][0-9]?x[1-9][0-9]{0,2}")) {
                 throw new IllegalArgumentException(
-                        "A shape is a number of processes and one of threads, such as 8x4. shape=" + text);
+                        "A shape must have the form PROCESSESxTHREADS, such as 8x4. shape=" + text);
             }
             String[] numbers = text.split("x", -1);
             return new Shape(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));

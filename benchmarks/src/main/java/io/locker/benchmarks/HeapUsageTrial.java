@@ -120,7 +120,7 @@ final class HeapUsageTrial implements Trial {
         boolean anyDone = each.stream().anyMatch(CompletableFuture::isDone)
                 || one.stream().anyMatch(CompletableFuture::isDone);
         if (!allHeld || anyDone) {
-            throw new IllegalStateException("A hold was lost or a claim did not wait; the figures are worthless.");
+            throw new IllegalStateException("A hold was lost or a claim did not wait; the results are invalid.");
         }
     }
 

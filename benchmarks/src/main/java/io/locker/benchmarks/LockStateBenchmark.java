@@ -73,7 +73,7 @@ public class LockStateBenchmark {
         public void check() {
             if (lock.waiting() != waiting || lock.grant(id(holder)).isEmpty()) {
                 throw new IllegalStateException(
-                        "The queue did not stay as it was. waiting=" + lock.waiting() + " expected=" + waiting);
+                        "The queue changed unexpectedly. waiting=" + lock.waiting() + " expected=" + waiting);
             }
         }
     }
@@ -125,7 +125,7 @@ public class LockStateBenchmark {
         }
         claims += READERS;
         if (!read.isIdle()) {
-            throw new IllegalStateException("The readers were not let in. waiting=" + read.waiting());
+            throw new IllegalStateException("The readers were not granted the lock. waiting=" + read.waiting());
         }
         return true;
     }

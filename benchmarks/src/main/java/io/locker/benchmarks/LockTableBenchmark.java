@@ -77,7 +77,7 @@ public class LockTableBenchmark {
             int found = log.table.lock(NAMES.get(0)).orElseThrow().waiting();
             if (found != waiting) {
                 throw new IllegalStateException(
-                        "The queue did not stay as it was. waiting=" + found + " expected=" + waiting);
+                        "The queue changed unexpectedly. waiting=" + found + " expected=" + waiting);
             }
         }
     }

@@ -160,8 +160,9 @@ class BenchmarksTest {
 
     @Test
     void aSettingThatMakesNoSenseIsRefused() throws Exception {
-        assertThat(said(64, "crash", "rounds")).startsWith("A setting has the form --name=value. given=rounds\n");
-        assertThat(said(64, "crash", "--rounds=many")).startsWith("The setting is a number from 1. rounds=many\n");
+        assertThat(said(64, "crash", "rounds")).startsWith("A setting must have the form --name=value. given=rounds\n");
+        assertThat(said(64, "crash", "--rounds=many"))
+                .startsWith("The setting must be a positive integer. rounds=many\n");
     }
 
     @ParameterizedTest
@@ -186,6 +187,6 @@ class BenchmarksTest {
                 .startsWith(name + ": ")
                 .containsPattern("\n  --[a-z-]+=.*\n")
                 .contains("\n  --results=");
-        assertThat(said(64)).startsWith("Name a benchmark:\n");
+        assertThat(said(64)).startsWith("Specify a benchmark:\n");
     }
 }

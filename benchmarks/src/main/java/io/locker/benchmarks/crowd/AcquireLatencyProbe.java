@@ -49,7 +49,7 @@ final class AcquireLatencyProbe implements AutoCloseable {
         Reply reply = crowd.lineOf(0).carry(acquire);
         acquires.add(System.nanoTime() - begin);
         if (!(reply instanceof Reply.Granted)) {
-            throw new IllegalStateException("Nobody else wants this lock. reply=" + reply);
+            throw new IllegalStateException("An uncontended lock was not granted. reply=" + reply);
         }
         Reply unused =
                 crowd.lineOf(0).carry(crowd.release(0, acquire.claim().id().number()));

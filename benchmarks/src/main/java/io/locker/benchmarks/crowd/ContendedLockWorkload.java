@@ -32,7 +32,7 @@ final class ContendedLockWorkload {
 
     private static void expect(Class<? extends Reply> kind, Reply reply) {
         if (!kind.isInstance(reply)) {
-            throw new IllegalStateException("Not what was wanted. wanted=" + kind.getSimpleName() + " reply=" + reply);
+            throw new IllegalStateException("Unexpected response. wanted=" + kind.getSimpleName() + " reply=" + reply);
         }
     }
 

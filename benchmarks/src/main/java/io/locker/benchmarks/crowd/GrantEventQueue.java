@@ -23,7 +23,7 @@ final class GrantEventQueue implements Consumer<Event> {
     ClaimId await() throws InterruptedException {
         ClaimId next = granted.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
         if (next == null) {
-            throw new IllegalStateException("Nobody was granted the lock.");
+            throw new IllegalStateException("No claim was granted the lock in time.");
         }
         return next;
     }

@@ -116,7 +116,7 @@ record HeldLocksMeasurement(SimulatedSessions.Size size, int locks, int beatMill
             took.add(System.nanoTime() - begin);
             if (!(answer instanceof ServiceMessage.NamesListed listed)
                     || listed.names().isEmpty()) {
-                throw new IllegalStateException("There are such names. answer=" + answer);
+                throw new IllegalStateException("Expected a non-empty list of names. answer=" + answer);
             }
         }
         List<String> row = TimeAndHeapTable.row(report, "while names are listed", probe.take());

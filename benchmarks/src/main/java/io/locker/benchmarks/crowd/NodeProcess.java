@@ -71,7 +71,7 @@ final class NodeProcess {
             case "processor" -> processor();
             case "collections" -> collections();
             case "snapshot" -> snapshot();
-            default -> throw new IOException("Nobody knows what that means. question=" + question);
+            default -> throw new IOException("Unknown command. question=" + question);
         };
     }
 
@@ -100,7 +100,7 @@ final class NodeProcess {
                 return 1_024 * Long.parseLong(line.replaceAll("[^0-9]", ""));
             }
         }
-        throw new IOException("The system does not say how large this process is.");
+        throw new IOException("The operating system does not report the memory size of this process.");
     }
 
     /** Returns the nanoseconds of a processor that were used. */

@@ -74,7 +74,7 @@ final class NodeProcessHandle implements AutoCloseable {
         process.tell(question);
         String said = process.hear();
         if (!said.startsWith(NodeProcess.ANSWER)) {
-            throw new IOException("The node said something else. said=" + said);
+            throw new IOException("The node printed an unexpected line. said=" + said);
         }
         return Long.parseLong(said.substring(NodeProcess.ANSWER.length()));
     }

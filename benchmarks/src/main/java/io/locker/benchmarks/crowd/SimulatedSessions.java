@@ -167,7 +167,7 @@ final class SimulatedSessions implements AutoCloseable {
         connections.forEach(SimulatedSessionsConnection::settle);
         if (good.get() != count) {
             throw new IllegalStateException(
-                    "Not what was wanted. wanted=" + count + " good=" + good + " answer=" + bad);
+                    "Some responses were unexpected. wanted=" + count + " good=" + good + " answer=" + bad);
         }
     }
 

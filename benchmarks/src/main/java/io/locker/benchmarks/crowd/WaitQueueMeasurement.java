@@ -133,7 +133,7 @@ record WaitQueueMeasurement(SimulatedSessions.Size size, int many, int few, Time
             Reply ended = big.lineOf(0).carry(big.close(0));
             long took = System.nanoTime() - begin;
             if (!(ended instanceof Reply.Done)) {
-                throw new IllegalStateException("The session was open. reply=" + ended);
+                throw new IllegalStateException("Failed to end an open session. reply=" + ended);
             }
             report.keep("end", took);
             report.note("The end of a session with " + claims + " waiting claims: " + Report.millis(took)

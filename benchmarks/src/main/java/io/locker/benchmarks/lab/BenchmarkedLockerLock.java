@@ -24,7 +24,7 @@ public final class BenchmarkedLockerLock implements BenchmarkedLock {
     public void leave() {
         if (hold == null || hold.release() != Release.RELEASED) {
             throw new IllegalStateException(
-                    "A hold ended by itself. name=" + lock.name().value());
+                    "A hold ended before its release. name=" + lock.name().value());
         }
     }
 }

@@ -42,7 +42,7 @@ public final class ContentionResult {
     private void follow(TimedHold former, TimedHold next) {
         if (next.token() == former.token() || next.granted() - former.left() < 0) {
             throw new IllegalStateException(
-                    "Two held the lock at one time; the figures are worthless. former=" + former + " next=" + next);
+                    "Two holders had the lock at once; the results are invalid. former=" + former + " next=" + next);
         }
         boolean waited = next.asked() - former.left() < 0;
         long took = next.granted() - former.left();

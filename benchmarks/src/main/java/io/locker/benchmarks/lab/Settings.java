@@ -25,7 +25,7 @@ public final class Settings {
         for (String arg : args) {
             int equals = arg.indexOf('=');
             if (!arg.startsWith("--") || equals < 3) {
-                throw new IllegalArgumentException("A setting has the form --name=value. given=" + arg);
+                throw new IllegalArgumentException("A setting must have the form --name=value. given=" + arg);
             }
             given.put(arg.substring(2, equals), arg.substring(equals + 1));
         }
@@ -36,7 +36,7 @@ public final class Settings {
     public int number(String name, int unlessGiven) {
         String text = text(name, Integer.toString(unlessGiven));
         if (!text.matches("[1-9][0-9]{0,8}") && !text.equals(Integer.toString(unlessGiven))) {
-            throw new IllegalArgumentException("The setting is a number from 1. " + name + "=" + text);
+            throw new IllegalArgumentException("The setting must be a positive integer. " + name + "=" + text);
         }
         return Integer.parseInt(text);
     }

@@ -64,7 +64,7 @@ public final class MergeTrial implements Trial {
                     .filter(place -> place.title().equals(text))
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(
-                            "The locks live in postgresql, redis or locker. places=" + text));
+                            "The backend must be postgresql, redis or locker. places=" + text));
         }
 
         String title() {
@@ -191,7 +191,7 @@ public final class MergeTrial implements Trial {
         List<long[]> answers = round(processes, way, count, time);
         long all = column(answers, 0).sum();
         if (sum(row) - before != all) {
-            throw new IOException("The sum is not exact. increments=" + all + " sum=" + (sum(row) - before));
+            throw new IOException("The sum is incorrect. increments=" + all + " sum=" + (sum(row) - before));
         }
         return column(answers, 1).sum() * 1_000.0 / time;
     }

@@ -15,14 +15,14 @@ record ContentionShape(int processes, int threads, int locks) {
     static ContentionShape parse(String text) {
         if (!text.matches("[1-9][0-9]?x[1-9][0-9]?(x[1-9][0-9]?)?")) {
             throw new IllegalArgumentException(
-                    "A shape is a number of processes, one of threads and perhaps one of locks, such as 4x4 or 1x16x16."
+                    "A shape must have the form PROCESSESxTHREADS or PROCESSESxTHREADSxLOCKS, such as 4x4 or 1x16x16."
                             + " shape=" + text);
         }
         int[] numbers =
                 Arrays.stream(text.split("x", -1)).mapToInt(Integer::parseInt).toArray();
         ContentionShape shape = new ContentionShape(numbers[0], numbers[1], numbers.length > 2 ? numbers[2] : 1);
         if (shape.locks > 1 && (shape.processes > 1 || shape.locks != shape.threads)) {
-            throw new IllegalArgumentException("Several locks are for one process with as many threads. shape=" + text);
+            throw new IllegalArgumentException("Several locks need one process and one thread per lock. shape=" + text);
         }
         return shape;
     }

@@ -47,7 +47,7 @@ final class CycleThroughputMeasurement {
             pool.shutdown();
         }
         if (Arrays.stream(guarded).sum() != cycles.getSum()) {
-            throw new IllegalStateException("Two held the lock at one time; the figures are worthless.");
+            throw new IllegalStateException("Two holders had the lock at once; the results are invalid.");
         }
         return new Result(
                 cycles.getSum() * 1e9 / (System.nanoTime() - begin), (double) cycles.getMin() / cycles.getMax());

@@ -79,7 +79,7 @@ final class EverydayClients implements AutoCloseable {
             long bytes = proxy.bytes();
             Round round = run(workload, network);
             if (proxy.requests() == requests) {
-                throw new IllegalStateException("No request has passed the proxy. peer=" + library.title());
+                throw new IllegalStateException("No request went through the proxy. peer=" + library.title());
             }
             return round.withCosts(Map.of(
                     Figure.REQUESTS, (double) (proxy.requests() - requests),
@@ -158,7 +158,7 @@ final class EverydayClients implements AutoCloseable {
         } catch (IOException e) {
             throw answered.isDone()
                     ? new IOException(
-                            "The clients did not answer in time; --patience allows more. command=" + command, e)
+                            "The clients did not respond in time; increase --patience. command=" + command, e)
                     : e;
         } finally {
             answered.complete(true);

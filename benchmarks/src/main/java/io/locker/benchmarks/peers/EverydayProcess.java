@@ -75,7 +75,7 @@ final class EverydayProcess {
             try {
                 return library.open(address, lease);
             } catch (BackendUnavailableException | TimeoutException e) {
-                System.err.println("The client did not open, and tries again. peer=" + library.title() + " why=" + e);
+                System.err.println("Failed to open the client; retrying. peer=" + library.title() + " why=" + e);
             }
         }
         return library.open(address, lease);

@@ -78,7 +78,7 @@ final class EverydayTrial implements Trial {
         new EverydayTables(results).all().values().forEach(table -> report.print("\n" + table));
         if (!failed.isEmpty()) {
             throw new IllegalStateException(
-                    "Some libraries have failed. Repeat them with this setting. --peers=" + titles(failed));
+                    "Some libraries failed. Rerun them with this setting: --peers=" + titles(failed));
         }
     }
 
@@ -157,7 +157,7 @@ final class EverydayTrial implements Trial {
             try {
                 step.run();
             } catch (IOException | RuntimeException | AssertionError e) {
-                report.note("A library has failed, and the others go on. peer=" + library.title() + " why=" + e);
+                report.note("A library failed; continuing with the others. peer=" + library.title() + " why=" + e);
                 failed.add(library);
                 rounds.keySet().removeIf(cell -> cell.library() == library);
                 EverydayClients clients = running.remove(library);

@@ -60,6 +60,6 @@ final class HolderOverlapDetector {
 
     private static IllegalStateException violated(long other, long me) {
         return new IllegalStateException(
-                "Two held the lock at one time; the figures are worthless. one=" + other + " other=" + me);
+                "Two holders had the lock at once; the results are invalid. one=" + other + " other=" + me);
     }
 }

@@ -60,7 +60,7 @@ public final class KeptLockTrial implements Trial {
             throw new IllegalArgumentException("There is no such backend. asked=" + backends + " known=" + BACKENDS);
         }
         if (shapes.stream().anyMatch(shape -> shape.processes() > 1)) {
-            throw new IllegalArgumentException("This benchmark has one process; peers has more. shapes=" + shapes);
+            throw new IllegalArgumentException("Only one process is supported; use peers for more. shapes=" + shapes);
         }
     }
 

@@ -77,7 +77,7 @@ final class KilledHolderTrial implements Trial {
                     TimeUnit.MILLISECONDS.sleep(FIRST_AFTER_MILLIS + (long) round * LATER_BY_MILLIS);
                     if (granted.isDone()) {
                         throw new IllegalStateException(
-                                "A lock was granted while its holder lived. who=" + kind.title());
+                                "A lock was granted while its holder was still alive. who=" + kind.title());
                     }
                     long killed = System.nanoTime();
                     victim.kill();

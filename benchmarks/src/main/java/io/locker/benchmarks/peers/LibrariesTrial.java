@@ -77,8 +77,8 @@ public final class LibrariesTrial implements Trial {
         if (!List.of(EVERYDAY).containsAll(parts)
                 && peers.stream().anyMatch(peer -> peer.store().isService())) {
             throw new IllegalArgumentException(
-                    "Only the part everyday runs on etcd, ZooKeeper and Locker's server. The benchmark server has more."
-                            + " parts=" + parts + " peers=" + wanted);
+                    "Only the everyday part supports etcd, ZooKeeper and Locker's server."
+                            + " See also the server benchmark. parts=" + parts + " peers=" + wanted);
         }
     }
 
@@ -89,7 +89,7 @@ public final class LibrariesTrial implements Trial {
         Duration limit = Duration.ofMinutes(settings.number("minutes", 12));
         String page = settings.text("page", "");
         if (!page.isEmpty() && !parts.contains(EVERYDAY)) {
-            throw new IllegalArgumentException("Only the part everyday writes a page. parts=" + parts);
+            throw new IllegalArgumentException("Only the everyday part writes a page. parts=" + parts);
         }
         return new EverydayTrial(
                 libraries,

@@ -36,7 +36,7 @@ final class PostgresAdvisoryLocks implements ComparedLocks {
             try {
                 connection.close();
             } catch (SQLException e) {
-                throw new IllegalStateException("A connection cannot be closed.", e);
+                throw new IllegalStateException("Failed to close a connection.", e);
             }
         }
     }

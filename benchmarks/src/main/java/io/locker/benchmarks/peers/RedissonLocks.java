@@ -55,7 +55,7 @@ record RedissonLocks(RedissonClient client, BiFunction<RedissonClient, String, B
         @Override
         public void enter() {
             if (lock.lockAndGetToken() <= 0) {
-                throw new IllegalStateException("There is no token.");
+                throw new IllegalStateException("Redisson returned no fencing token.");
             }
         }
 

@@ -55,7 +55,7 @@ final class Servers implements AutoCloseable {
             try {
                 SpringJdbcLocks.prepare(address);
             } catch (SQLException e) {
-                throw new IllegalStateException("The table of a peer cannot be made.", e);
+                throw new IllegalStateException("Failed to create a peer's table.", e);
             }
         }
         return address;
@@ -89,7 +89,7 @@ final class Servers implements AutoCloseable {
             statement.execute("create database peers");
             return address.substring(0, address.lastIndexOf('/')) + "/peers";
         } catch (SQLException e) {
-            throw new IllegalStateException("The database cannot be created.", e);
+            throw new IllegalStateException("Failed to create the database.", e);
         }
     }
 

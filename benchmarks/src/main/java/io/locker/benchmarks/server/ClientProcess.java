@@ -58,7 +58,7 @@ final class ClientProcess {
             case "handover" -> handOver(Integer.parseInt(words[1]));
             case "try" -> tryOn();
             case "stop" -> stop();
-            default -> throw new IOException("Nobody knows what that means. line=" + String.join(" ", words));
+            default -> throw new IOException("Unknown command. line=" + String.join(" ", words));
         };
     }
 

@@ -41,7 +41,7 @@ record EtcdKeyLocks(EtcdClientWithLease lease) implements AsyncLocks {
     }
 
     private static @Nullable Throwable refused(String name, TxnResponse answer) {
-        return answer.isSucceeded() ? null : new IllegalStateException("The key is there. name=" + name);
+        return answer.isSucceeded() ? null : new IllegalStateException("The key already exists. name=" + name);
     }
 
     @Override
@@ -52,7 +52,7 @@ record EtcdKeyLocks(EtcdClientWithLease lease) implements AsyncLocks {
     }
 
     private static @Nullable Throwable missing(String name, DeleteResponse answer) {
-        return answer.getDeleted() == 1 ? null : new IllegalStateException("The key is not there. name=" + name);
+        return answer.getDeleted() == 1 ? null : new IllegalStateException("The key does not exist. name=" + name);
     }
 
     @Override

@@ -55,7 +55,7 @@ record FailoverTrial(int kills) {
         FailoverObservation tried = client.stop();
         leader.server().restart();
         if (tried.silenceEnd() - killed < 0) {
-            throw new IllegalStateException("The longest silence was before the kill; the figures are worthless."
+            throw new IllegalStateException("The longest silence was before the kill; the results are invalid."
                     + " who=" + client.contestant().title() + " tried=" + tried);
         }
         return tried.silenceEnd() - killed;

@@ -116,7 +116,7 @@ final class LoadGenerator {
             }
             Throwable why = failure.get();
             if (why != null) {
-                throw new IllegalStateException("A request failed; the figures are worthless.", why);
+                throw new IllegalStateException("A request failed; the results are invalid.", why);
             }
         }
 

@@ -41,7 +41,7 @@ final class LockerAsyncLocks implements AsyncLocks {
                 .whenComplete((release, why) -> done.done(
                         release == Release.RELEASED
                                 ? null
-                                : new IllegalStateException("A hold ended by itself. name=" + name, why)));
+                                : new IllegalStateException("A hold ended before its release. name=" + name, why)));
     }
 
     @Override

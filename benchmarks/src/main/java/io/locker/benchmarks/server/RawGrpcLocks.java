@@ -181,9 +181,9 @@ final class RawGrpcLocks implements AsyncLocks, ServiceConnector.ServiceListener
             Reply reply = replied.reply();
             boolean good =
                     reply instanceof Reply.Granted || reply instanceof Reply.Released || reply instanceof Reply.Done;
-            return good ? null : new IllegalStateException("Not what was wanted. reply=" + reply);
+            return good ? null : new IllegalStateException("Unexpected response. reply=" + reply);
         }
-        return new IllegalStateException("Not what was wanted. answer=" + answer);
+        return new IllegalStateException("Unexpected response. answer=" + answer);
     }
 
     @Override

@@ -34,7 +34,7 @@ record ZooKeeperNodeLocks(ZooKeeper client) implements AsyncLocks {
         });
         if (!connected.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
             client.close();
-            throw new IOException("ZooKeeper does not answer. address=" + address);
+            throw new IOException("Timed out connecting to ZooKeeper. address=" + address);
         }
         return new ZooKeeperNodeLocks(client);
     }

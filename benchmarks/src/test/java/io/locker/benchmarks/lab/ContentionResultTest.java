@@ -42,7 +42,7 @@ class ContentionResultTest {
 
         assertThatThrownBy(() -> new ContentionResult(List.of(FIRST, early), 2, 0, 1_000))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageStartingWith("Two held the lock at one time");
+                .hasMessageStartingWith("Two holders had the lock at once");
     }
 
     @Test

@@ -37,6 +37,6 @@ class HolderOverlapDetectorTest {
 
         assertThatThrownBy(() -> exclusion.work(0, 1))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("Two held the lock at one time; the figures are worthless. one=7 other=1");
+                .hasMessage("Two holders had the lock at once; the results are invalid. one=7 other=1");
     }
 }
