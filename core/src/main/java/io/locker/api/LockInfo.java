@@ -18,7 +18,7 @@ public record LockInfo(
         LockName name, int limit, List<Holder> holders, List<Waiter> waiters, Optional<AttachedValue> value) {
 
     /**
-     * Copies the components.
+     * Creates an instance with a copy of the given components.
      *
      * @param name the name of the lock
      * @param limit the total number of permits if the lock is in use as a semaphore

@@ -1,7 +1,7 @@
 package io.locker.api;
 
 /**
- * Starts and stops the work on shards. A member makes one call at a time, on a thread of its own. Each call of
+ * A listener that is notified when a member gains or loses a shard. A member makes one call at a time, on a thread of its own. Each call of
  * {@link #gained} is followed by exactly one call of {@link #lost} for that shard.
  *
  * <p>A call must return within 30 seconds or one lease, whichever is longer. Otherwise the member releases all its

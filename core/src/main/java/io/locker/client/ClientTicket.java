@@ -58,7 +58,7 @@ final class ClientTicket implements Ticket {
     public Hold await() throws InterruptedException {
         if (!turn.isDone() && threads.isCallbackThread()) {
             throw new IllegalStateException(
-                    "A callback must not call await, because it would wait for itself; use onTurn(). name="
+                    "A callback must not call await, because that would deadlock; use onTurn(). name="
                             + acquiring.name().value());
         }
         try {

@@ -295,7 +295,7 @@ public final class LockClient implements AutoCloseable {
     public boolean drain(Duration timeout) throws InterruptedException {
         if (threads().isCallbackThread()) {
             throw new IllegalStateException(
-                    "A callback must not call drain, because it would wait for itself; use another thread.");
+                    "A callback must not call drain, because that would deadlock; use another thread.");
         }
         return mergePoints().drain(timeout);
     }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  */
 public interface BackendAdapter {
 
-    /** Prepares the backend for requests before a lease starts to run; blocks for at most the request timeout. */
+    /** Prepares the backend for requests before a session's lease begins; blocks for at most the request timeout. */
     void join();
 
     /** Returns whether {@link #join} has made progress, even if it then timed out. */

@@ -94,7 +94,7 @@ public final class ClaimHandle {
         return queued != null && queued.number() != 0;
     }
 
-    /** Marks the grant as kept between holds, and sets the task that ends the keeping. */
+    /** Marks the grant as kept between holds, and sets the action that {@link #stopKeeping} runs. */
     public void keptUntil(Runnable ending) {
         endKeeping = ending;
     }

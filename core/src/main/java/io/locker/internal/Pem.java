@@ -25,7 +25,7 @@ public final class Pem {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
     private static final String KEY_HINT = " It must be unencrypted and of the same type as the certificate;"
-            + " openssl pkcs8 -topk8 -nocrypt converts a key.";
+            + " To convert a key, run 'openssl pkcs8 -topk8 -nocrypt'.";
     private static final int DER_INTEGER = 0x02;
     private static final int DER_OCTET_STRING = 0x04;
     private static final int DER_SEQUENCE = 0x30;

@@ -98,7 +98,7 @@ public final class MergePointRegistry {
     public boolean drain(Duration timeout) throws InterruptedException {
         long nanos = nanos(timeout);
         if (context.nestedWaits().current() != null) {
-            throw new IllegalStateException("A worker or computation must not call drain; it would wait for itself.");
+            throw new IllegalStateException("A worker or computation must not call drain, because that would deadlock.");
         }
         draining = true;
         CompletableFuture<Boolean> drained = new CompletableFuture<>();
@@ -192,7 +192,7 @@ public final class MergePointRegistry {
         }
         NestedWaits.Worker worker = context.nestedWaits().current();
         if (worker != null && worker.name().equals(name)) {
-            throw new IllegalStateException("A worker or computation would wait for itself; use another name, or"
+            throw new IllegalStateException("A worker or computation cannot wait for its own lock; use another name, or"
                     + " submitAsync without waiting. name=" + name.value());
         }
     }

@@ -199,7 +199,7 @@ public interface WorkClaimSender {
         }
 
         /**
-         * Returns the work of the waiting claims, as far as it is known without a long wait.
+         * Returns the work submitted with the waiting claims, omitting any that cannot be read promptly.
          *
          * @return the work by claim, in queue order
          * @throws io.locker.api.LockException if the waiting claims cannot be read

@@ -153,7 +153,7 @@ public sealed interface ClaimUpdate {
      * @param detail further information about the loss
      */
     record Lost(ClaimId id, Loss.Reason reason, String detail) implements ClaimUpdate {
-        /** The start of the detail if an operator has broken the lock. */
+        /** The prefix of the detail when an operator has broken the lock. */
         public static final String BY_FORCE = "The lock was broken by force.";
 
         /**

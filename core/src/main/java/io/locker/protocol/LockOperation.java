@@ -120,7 +120,7 @@ public sealed interface LockOperation {
     record Attach(ClaimId id, String text, long keepMicros) implements LockOperation {}
 
     /**
-     * An operation that delivers results to waiting claims whose work a holder has done. Those claims stop waiting;
+     * An operation that delivers results to waiting claims whose work a holder has performed for them. Those claims stop waiting;
      * claims that are no longer waiting are skipped.
      *
      * @param id the claim that holds the lock

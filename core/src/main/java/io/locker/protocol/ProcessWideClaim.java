@@ -76,12 +76,12 @@ public abstract class ProcessWideClaim {
         return name;
     }
 
-    /** Returns the id of the claim at the backend, which is that of its first owner. */
+    /** Returns the id by which the backend knows this claim: its first owner's claim id. */
     public final ClaimId id() {
         return id;
     }
 
-    /** Returns the claim as it was sent to the backend, which is that of its first owner. */
+    /** Returns the first owner's claim, as it was sent to the backend. */
     public final Claim asked() {
         return asked;
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public record LogEntry(String writer, long number, List<Command> commands, boolean mark, Optional<Digest> digest) {
     /**
-     * Copies the list.
+     * Creates an instance with a copy of the given list.
      *
      * @param writer the participant
      * @param number the participant's sequence number

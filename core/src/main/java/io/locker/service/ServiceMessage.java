@@ -42,7 +42,7 @@ public sealed interface ServiceMessage {
      */
     record SessionResumed(long id, boolean alive, List<ClaimStatus> standings) implements Response {
         /**
-         * Copies the list.
+         * Creates an instance with a copy of the given list.
          *
          * @param id the id of the call
          * @param alive whether there is such a session
@@ -72,7 +72,7 @@ public sealed interface ServiceMessage {
      */
     record NamesListed(long id, List<LockName> names) implements Response {
         /**
-         * Copies the list.
+         * Creates an instance with a copy of the given list.
          *
          * @param id the id of the call
          * @param names the names

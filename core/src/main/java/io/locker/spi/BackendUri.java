@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
 public record BackendUri(String scheme, String rest, Map<String, String> parameters) {
 
     /**
-     * Copies the components.
+     * Creates an instance with a copy of the given components.
      *
      * @param scheme the scheme in lower case, without the colon
      * @param rest the undecoded text between the scheme's colon and the question mark

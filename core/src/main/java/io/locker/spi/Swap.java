@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public record Swap(LockName name, long expected, @Nullable String document, Taken taken, Set<String> wake) {
 
     /**
-     * Copies the components.
+     * Creates an instance with a copy of the given components.
      *
      * @param name the lock
      * @param expected the revision that the document must still have
@@ -46,7 +46,7 @@ public record Swap(LockName name, long expected, @Nullable String document, Take
         public static final Taken NOTHING = new Taken(List.of(), false);
 
         /**
-         * Copies the ids.
+         * Creates an instance with a copy of the given ids.
          *
          * @param ids the ids of the entries
          * @param all whether the inbox must contain no other entries

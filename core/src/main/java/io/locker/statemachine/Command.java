@@ -136,7 +136,7 @@ public sealed interface Command {
         R convert(Convert command);
 
         /**
-         * Completes waiting claims whose work a holder has done.
+         * Completes waiting claims whose work a holder has performed for them.
          *
          * @param command the command
          * @return the result of {@link LockState#settle}, or Refused
@@ -349,7 +349,7 @@ public sealed interface Command {
          */
         public Release {
             if (atLeast < 0) {
-                throw new IllegalArgumentException("A time must not be negative. atLeast=" + atLeast);
+                throw new IllegalArgumentException("The minimum hold time must not be negative. atLeast=" + atLeast);
             }
         }
 
@@ -390,7 +390,7 @@ public sealed interface Command {
     }
 
     /**
-     * Delivers the results of waiting claims whose work a holder has done.
+     * Delivers the results of waiting claims whose work a holder has performed for them.
      *
      * @param request the id of the request
      * @param claim the claim that holds the lock
@@ -434,7 +434,7 @@ public sealed interface Command {
          */
         public Attach {
             if (keep < 0) {
-                throw new IllegalArgumentException("A time must not be negative. keep=" + keep);
+                throw new IllegalArgumentException("The retention time must not be negative. keep=" + keep);
             }
         }
 

@@ -59,7 +59,7 @@ public record Demand(LockMode mode, int permits, int limit) {
     }
 
     /**
-     * Returns the demand for permits of a semaphore.
+     * Returns a demand for the given number of semaphore permits.
      *
      * @param permits the number of permits, from 1 to the limit
      * @param limit the total number of permits of the semaphore

@@ -5,19 +5,19 @@ import java.util.List;
 
 /** The result of one operation. Effects on other claims are reported as {@linkplain Event events}. */
 public sealed interface Reply {
-    /** The reply {@link Busy}. */
+    /** The shared instance of {@link Busy}. */
     Reply BUSY = new Busy();
 
-    /** The reply {@link Released}. */
+    /** The shared instance of {@link Released}. */
     Reply RELEASED = new Released();
 
-    /** The reply {@link Withdrawn}. */
+    /** The shared instance of {@link Withdrawn}. */
     Reply WITHDRAWN = new Withdrawn();
 
-    /** The reply {@link Done}. */
+    /** The shared instance of {@link Done}. */
     Reply DONE = new Done();
 
-    /** The reply {@link Unknown}. */
+    /** The shared instance of {@link Unknown}. */
     Reply UNKNOWN = new Unknown();
 
     /**
@@ -104,7 +104,7 @@ public sealed interface Reply {
      */
     record Deadlock(List<DeadlockStep> cycle) implements Reply {
         /**
-         * Copies the list.
+         * Creates an instance with a copy of the given list.
          *
          * @param cycle the actors and the locks that they wait for
          */

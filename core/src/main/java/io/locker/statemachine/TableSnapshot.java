@@ -264,7 +264,7 @@ public final class TableSnapshot {
             case "withdrawn" -> Reply.WITHDRAWN;
             case "done" -> Reply.DONE;
             case "unknown" -> Reply.UNKNOWN;
-            default -> throw new IllegalArgumentException("This version does not support the reply. reply=" + kind);
+            default -> throw new IllegalArgumentException("This version of Locker does not support this type of reply. reply=" + kind);
         };
     }
 
@@ -369,7 +369,7 @@ public final class TableSnapshot {
 
         private void readFact(String kind, LineCodec.Reader in) {
             if (lock == null) {
-                throw new IllegalArgumentException("This version does not support the line.");
+                throw new IllegalArgumentException("This version of Locker does not support this type of line.");
             }
             lock.read(kind, in);
         }

@@ -260,7 +260,7 @@ class MergePointTest {
 
         assertThatThrownBy(() -> get(outer.submitAsync(1)))
                 .hasCauseInstanceOf(OperationFailedException.class)
-                .hasMessageContaining("would wait for itself");
+                .hasMessageContaining("cannot wait for its own lock");
     }
 
     @Test

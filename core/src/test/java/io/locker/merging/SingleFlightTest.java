@@ -180,6 +180,6 @@ class SingleFlightTest {
 
         assertThatThrownBy(() -> flight.get(() -> flight.get(() -> "inner"), Duration.ofSeconds(20)))
                 .isInstanceOf(OperationFailedException.class)
-                .hasMessageContaining("would wait for itself");
+                .hasMessageContaining("cannot wait for its own lock");
     }
 }

@@ -79,7 +79,7 @@ final class LogEntryCodecTest {
                 .hasMessageContaining("The entry was not written by this version of Locker. begins=hello");
         assertThatThrownBy(() -> LogEntryCodec.decode("locker-log 1 w 1\ndance s1"))
                 .isInstanceOf(UnreadableDataException.class)
-                .hasMessageContaining("This version does not support the command. command=dance");
+                .hasMessageContaining("This version of Locker does not support this type of command. command=dance");
         assertThatThrownBy(() -> LogEntryCodec.decode("locker-log 1 w 1\nbeat s1 twice"))
                 .isInstanceOf(UnreadableDataException.class);
     }

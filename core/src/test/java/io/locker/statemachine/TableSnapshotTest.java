@@ -242,7 +242,7 @@ class TableSnapshotTest {
                     "locker-table 1;clock 1 2 3|The snapshot's end line is missing.|3",
                     "locker-table 1;clock 1 2 3;end 3|Lines are missing. written=3 read=2|3",
                     "locker-table 1;clock 1 2 3;end 2;end 3|The snapshot has data after its last line.|4",
-                    "locker-table 1;clock 1 2 3;weather fine;end 3|This version does not support the line.|3",
+                    "locker-table 1;clock 1 2 3;weather fine;end 3|This version of Locker does not support this type of line.|3",
                     "locker-table 1;clock 1 2 3;lock x;weather fine"
                             + "|The document has a line that this version does not support."
                             + " fact=weather|4",
@@ -255,7 +255,7 @@ class TableSnapshotTest {
                             + "|A lock is idle, or appears twice. lock=x|7",
                     "locker-table 1;clock 1 2 3;reply 1 done|A reply must follow its session.|3",
                     "locker-table 1;clock 1 2 3;session a 1 2 3 4 5;reply 1 maybe"
-                            + "|This version does not support the reply. reply=maybe|4",
+                            + "|This version of Locker does not support this type of reply. reply=maybe|4",
                     "locker-table 1;clock 1 2 3;lock x;hold a/1 exclusive token=1024 since=1;end 4"
                             + "|A claim belongs to no session. claim=a/1|5",
                 })

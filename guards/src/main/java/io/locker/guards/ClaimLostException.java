@@ -1,7 +1,7 @@
 package io.locker.guards;
 
 /**
- * Thrown by the writing code of a {@link ClaimThenVerify} to report that the resource refused a write because another
+ * Thrown by a {@link ClaimThenVerify.Writing} callback to indicate that the resource refused a write because another
  * writer has claimed it since. The write was not made.
  */
 public final class ClaimLostException extends Exception {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A holder that loses the lock after reading it is locked out by the next holder's claim.
  * </ul>
  *
- * <p>This class passes the claim to the writing code only after it has read the lock, which enforces that order:
+ * <p>This class passes the claim to the callback only after it has read the lock, which enforces that order:
  *
  * <pre>{@code
  * try (var writer = new ClaimThenVerify<>(lock, hold, token -> claimProducer(token))) {

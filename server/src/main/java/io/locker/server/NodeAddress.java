@@ -60,7 +60,7 @@ public record NodeAddress(String host, int peerPort, int grpcPort, int httpPort)
         List<Integer> ports = new ArrayList<>(List.of(PEER_PORT, GRPC_PORT, HTTP_PORT));
         if (parts.length > ports.size()) {
             throw new IllegalArgumentException(
-                    "The address of a node must have the form host:peer/grpc/http. address=" + text);
+                    "A node address must have the form host:peer/grpc/http. address=" + text);
         }
         if (colon >= 0) {
             ports.set(0, port(parts[0].substring(colon + 1), text));
@@ -76,7 +76,7 @@ public record NodeAddress(String host, int peerPort, int grpcPort, int httpPort)
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "The address of a node must have the form host:peer/grpc/http. address=" + whole + " port=" + text,
+                    "A node address must have the form host:peer/grpc/http. address=" + whole + " port=" + text,
                     e);
         }
     }

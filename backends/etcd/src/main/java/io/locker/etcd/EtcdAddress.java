@@ -44,7 +44,7 @@ record EtcdAddress(
         String prefix = path.isEmpty() ? "/locker" : path;
         if (!prefix.matches("[A-Za-z0-9_./-]{1,200}")) {
             throw new IllegalArgumentException(
-                    "The prefix must have at most 200 of the characters A-Z a-z 0-9 _ . / -. prefix=" + prefix);
+                    "The prefix must have at most 200 characters from [A-Za-z0-9_./-]. prefix=" + prefix);
         }
         Credentials login = authority.userAndPassword(password).orElse(null);
         TlsOptions tls = TlsOptions.of(uri, uri.scheme().equals("etcds"), "etcds");

@@ -146,7 +146,7 @@ final class KafkaLog implements LogBackend {
         Optional<Snapshot> snapshot = view.newest().flatMap(snapshots::load);
         if (snapshot.isEmpty() && view.begin() > 0) {
             throw new BackendUnavailableException(
-                    "The entries before this index have been deleted; read more often, or raise the parameter keep."
+                    "The entries before this index have been deleted; read more often, or raise the parameter 'keep'."
                             + " place=" + topicPartition + " index=" + index + " first=" + (view.begin() + 1),
                     null);
         }

@@ -63,7 +63,7 @@ record RabbitAddress(
     private static String stream(String name) {
         if (!name.matches("[A-Za-z0-9_.:/-]{1,200}") || name.startsWith("amq.")) {
             throw new IllegalArgumentException(
-                    "The parameter stream must have 1 to 200 of the characters A-Z a-z 0-9 _ . : / - and must not"
+                    "The parameter 'stream' must have 1 to 200 characters from [A-Za-z0-9_.:/-] and must not"
                             + " begin with amq. stream=" + name);
         }
         return name;
@@ -75,7 +75,7 @@ record RabbitAddress(
         }
         if (!text.matches("[0-9]{1,18}") || Long.parseLong(text) < LEAST_BYTES) {
             throw new IllegalArgumentException(
-                    "The parameter maxBytes must be a number of bytes that is not less than the minimum. maxBytes="
+                    "The parameter 'maxBytes' must be a number of bytes that is not less than the minimum. maxBytes="
                             + text
                             + " atLeast=" + LEAST_BYTES);
         }

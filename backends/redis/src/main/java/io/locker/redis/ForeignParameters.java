@@ -71,7 +71,7 @@ final class ForeignParameters {
         }
         if (!ssl.equalsIgnoreCase("true")) {
             throw new IllegalArgumentException(
-                    "The parameter ssl must be true or false, and must not be false if the scheme uses TLS. address="
+                    "The parameter 'ssl' must be true or false, and must not be false if the scheme uses TLS. address="
                             + uri);
         }
         return uri.scheme().replaceFirst("redis|valkey", "$0s");
@@ -101,7 +101,7 @@ final class ForeignParameters {
             return rest;
         }
         if (!database.matches("[0-9]{1,5}")) {
-            throw new IllegalArgumentException("The parameter db must be a database number. address=" + uri);
+            throw new IllegalArgumentException("The parameter 'db' must be a database number. address=" + uri);
         }
         int hostsStart = Math.max(2, rest.lastIndexOf('@') + 1);
         String place = rest.substring(hostsStart);

@@ -154,12 +154,12 @@ record RedisAddress(
         String prefix = parameters.getOrDefault("prefix", "locker");
         if (!prefix.matches("[A-Za-z0-9_.:/-]{1,64}")) {
             throw new IllegalArgumentException(
-                    "The parameter prefix must have 1 to 64 of the characters A-Z a-z 0-9 _ . : / -. prefix=" + prefix);
+                    "The parameter 'prefix' must have 1 to 64 characters from [A-Za-z0-9_.:/-]. prefix=" + prefix);
         }
         String keyPrefix = parameters.getOrDefault("keyPrefix", "");
         if (!keyPrefix.matches("[A-Za-z0-9_.:/-]{0,64}")) {
             throw new IllegalArgumentException(
-                    "The parameter keyPrefix must have at most 64 of the characters A-Z a-z 0-9 _ . : / -. keyPrefix="
+                    "The parameter 'keyPrefix' must have at most 64 characters from [A-Za-z0-9_.:/-]. keyPrefix="
                             + keyPrefix);
         }
         Duration within = uri.duration("waitTimeout", TimeUnit.MILLISECONDS, Duration.ZERO, Duration.ofHours(1))

@@ -65,7 +65,7 @@ final class RedisBackend implements StoreBackend {
             within = longest.compareTo(CONFIRM_WITHIN) < 0 ? longest : CONFIRM_WITHIN;
         } else if (within.compareTo(longest) > 0) {
             throw new IllegalArgumentException(
-                    "The parameter waitTimeout must be at most a third of the request timeout. waitTimeout="
+                    "The parameter 'waitTimeout' must be at most a third of the request timeout. waitTimeout="
                             + within.toMillis() + "ms requestTimeout=" + timeout.toMillis() + "ms");
         }
         return new Confirmation(settings.replicas(), within);
@@ -119,7 +119,7 @@ final class RedisBackend implements StoreBackend {
         } catch (BackendUnavailableException e) {
             if (e.getCause() instanceof RedisErrorReplyException refusal) {
                 throw BackendUnavailableException.lasting(
-                        "Redis rejected the WAIT command, which the address parameter wait requires. detail="
+                        "Redis rejected the WAIT command, which the address parameter 'wait' requires. detail="
                                 + refusal.said(), e);
             }
             throw e;

@@ -260,7 +260,7 @@ final class RedisRecordStore {
 
     private static LockException tooFew(boolean changed, FoundPrimary found) {
         String message =
-                "Too few Redis replicas acknowledged in time; check the replicas and the address parameter wait."
+                "Too few Redis replicas acknowledged the write in time; check the replicas and the address parameter 'wait'."
                         + " address="
                 + found.server().node();
         return changed ? new OutcomeUnknownException(message, null) : new BackendUnavailableException(message, null);

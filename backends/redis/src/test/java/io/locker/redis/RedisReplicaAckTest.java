@@ -145,7 +145,7 @@ final class RedisReplicaAckTest {
 
             assertThatThrownBy(() -> store.compareAndSet(new Swap(NAME, revision, "next", Taken.NOTHING, Set.of())))
                     .isInstanceOf(OutcomeUnknownException.class)
-                    .hasMessageStartingWith("Too few Redis replicas acknowledged in time");
+                    .hasMessageStartingWith("Too few Redis replicas acknowledged the write in time");
             // Somebody else's write may be lost as well as one's own.
             assertThatThrownBy(() -> store.read(NAME)).isInstanceOf(BackendUnavailableException.class);
             // On a busy machine the client gives up waiting before the server does, and cannot know more.

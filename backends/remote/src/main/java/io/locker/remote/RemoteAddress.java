@@ -26,7 +26,7 @@ record RemoteAddress(
         String rest = uri.rest();
         if (!rest.startsWith("//") || rest.length() == 2) {
             throw new IllegalArgumentException(
-                    "An address of Locker's server must name a host, as in locker://localhost:" + PORT + ". address="
+                    "A Locker server address must include a host, for example locker://localhost:" + PORT + ". address="
                             + uri);
         }
         String hosts = rest.endsWith("/") ? rest.substring(2, rest.length() - 1) : rest.substring(2);

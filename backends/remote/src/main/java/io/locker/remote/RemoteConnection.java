@@ -150,7 +150,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         }
         if (tooMuch) {
             end(new BackendUnavailableException(
-                    "Locker's server is not reading this client's requests. address=" + node + " limit="
+                    "The Locker server is not reading this client's requests. address=" + node + " limit="
                             + OutgoingCallQueue.MOST_BYTES,
                     null));
         } else if (first) {
@@ -194,7 +194,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             }
         } catch (IllegalArgumentException e) {
             end(new BackendUnavailableException(
-                    "Locker's server sent a message that this version does not understand. address=" + node + " detail="
+                    "The Locker server sent a message that this version does not understand. address=" + node + " detail="
                             + e.getMessage(),
                     e));
             return;
@@ -339,7 +339,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         }
         if (dead) {
             end(new BackendUnavailableException(
-                    "Locker's server is not responding. address=" + node + " silentFor=" + (now - heardAt) / 1_000_000
+                    "The Locker server is not responding. address=" + node + " silentFor=" + (now - heardAt) / 1_000_000
                             + "ms",
                     null));
         }

@@ -17,7 +17,7 @@ final class RemoteErrors {
     /** No stream came about. */
     static BackendUnavailableException unreachable(HostPort node, Throwable why) {
         String trust = TlsErrors.sentence(why);
-        String sentence = trust == null ? "Locker's server cannot be reached." : trust;
+        String sentence = trust == null ? "The Locker server cannot be reached." : trust;
         return new BackendUnavailableException(sentence + " address=" + node + " detail=" + detail(why), why);
     }
 
@@ -28,7 +28,7 @@ final class RemoteErrors {
 
     private static String refusal(Throwable why) {
         boolean unavailable = Status.fromThrowable(why).getCode() == Status.Code.UNAVAILABLE;
-        return unavailable ? "Locker's server is temporarily unavailable." : sentence(why);
+        return unavailable ? "The Locker server is temporarily unavailable." : sentence(why);
     }
 
     /** The node answered, and it was no failure on the way. */
@@ -40,7 +40,7 @@ final class RemoteErrors {
     /** A stream that was there ended. */
     static BackendUnavailableException ended(HostPort node, @Nullable Throwable why) {
         if (why == null) {
-            return new BackendUnavailableException("Locker's server ended the connection. address=" + node, null);
+            return new BackendUnavailableException("The Locker server ended the connection. address=" + node, null);
         }
         return unavailable(sentence(why), node, why);
     }
@@ -54,13 +54,13 @@ final class RemoteErrors {
 
     private static String sentence(Throwable why) {
         return switch (Status.fromThrowable(why).getCode()) {
-            case UNAUTHENTICATED -> "Locker's server could not authenticate this client.";
-            case PERMISSION_DENIED -> "Locker's server denies this user access.";
-            case RESOURCE_EXHAUSTED -> "Locker's server disconnected this client for exceeding a limit.";
+            case UNAUTHENTICATED -> "The Locker server could not authenticate this client.";
+            case PERMISSION_DENIED -> "The Locker server denies this user access.";
+            case RESOURCE_EXHAUSTED -> "The Locker server disconnected this client for exceeding a limit.";
             case UNIMPLEMENTED -> "The service at this address is not a Locker server.";
             default -> {
                 String trust = TlsErrors.sentence(why);
-                yield trust == null ? "The connection to Locker's server ended." : trust;
+                yield trust == null ? "The connection to the Locker server ended." : trust;
             }
         };
     }

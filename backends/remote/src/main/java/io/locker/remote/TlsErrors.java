@@ -24,25 +24,25 @@ final class TlsErrors {
 
     private static @Nullable String of(Throwable cause) {
         if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
-            return "The certificate of Locker's server has expired or is not yet valid.";
+            return "The Locker server's certificate has expired or is not yet valid.";
         }
         if (cause instanceof CertPathBuilderException) {
-            return "The certificate of Locker's server is not trusted; name its authority with the parameter ca.";
+            return "The Locker server's certificate is not trusted; name its authority with the parameter 'ca'.";
         }
         String said = String.valueOf(cause.getMessage()).toLowerCase(Locale.ROOT);
         if (said.contains("this port requires tls")) {
-            return "Locker's server requires TLS; begin the address with lockers://.";
+            return "The Locker server requires TLS; begin the address with lockers://.";
         }
         if (cause instanceof CertificateException
                 && (said.contains("subject alternative") || said.contains("no name"))) {
-            return "The certificate of Locker's server is for another host.";
+            return "The Locker server's certificate is for another host.";
         }
         if (cause instanceof SSLException && said.contains("alert")) {
-            return "Locker's server does not accept this client's certificate, or requires one.";
+            return "The Locker server does not accept this client's certificate, or requires one.";
         }
         if (cause instanceof SSLException && said.contains("not an ssl/tls record")) {
-            return "Locker's server does not use TLS at this address; begin the address with locker://.";
+            return "The Locker server does not use TLS at this address; begin the address with locker://.";
         }
-        return cause instanceof SSLException ? "The TLS handshake with Locker's server failed." : null;
+        return cause instanceof SSLException ? "The TLS handshake with the Locker server failed." : null;
     }
 }

@@ -40,9 +40,9 @@ final class RemoteAddressTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "locker:|An address of Locker's server must name a host, as in locker://localhost:7420.",
-                "locker://|An address of Locker's server must name a host, as in locker://localhost:7420.",
-                "locker:host|An address of Locker's server must name a host, as in locker://localhost:7420.",
+                "locker:|A Locker server address must include a host, for example locker://localhost:7420.",
+                "locker://|A Locker server address must include a host, for example locker://localhost:7420.",
+                "locker:host|A Locker server address must include a host, for example locker://localhost:7420.",
                 "locker://one,,two|An address must have valid hosts, with ports between 1 and 65535,",
                 "locker://one:0|An address must have valid hosts, with ports between 1 and 65535,",
                 "locker://one:70000|An address must have valid hosts, with ports between 1 and 65535,",

@@ -27,7 +27,7 @@ final class CommandDecoder {
             case ATTACH -> attach(call.getAttach());
             case BREAK_HOLDS -> breakHolds(call.getBreakHolds());
             case RESUME, LOOK, LIST_NAMES, KIND_NOT_SET ->
-                throw new IllegalArgumentException("This version does not support the call.");
+                throw new IllegalArgumentException("This version of Locker does not support this type of call.");
         };
     }
 

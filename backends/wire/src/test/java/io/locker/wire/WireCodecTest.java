@@ -61,7 +61,7 @@ class WireCodecTest {
             if (NO_BUSINESS_OF_A_CLIENT.contains(kind)) {
                 assertThatIllegalArgumentException()
                         .isThrownBy(() -> ServiceCallCodec.read(written))
-                        .withMessage("This version does not support the call.");
+                        .withMessage("This version of Locker does not support this type of call.");
             } else {
                 assertThat(ServiceCallCodec.read(through(written))).isEqualTo(call);
             }
@@ -194,7 +194,7 @@ class WireCodecTest {
 
         @Test
         void anEmptyCallIsRefused() {
-            refused(Proto.Call.newBuilder().setId(1), "This version does not support the call.");
+            refused(Proto.Call.newBuilder().setId(1), "This version of Locker does not support this type of call.");
         }
 
         @Test
@@ -218,7 +218,7 @@ class WireCodecTest {
                     acquire(claim().setDemand(demand(3, 2, 2))),
                     "The number of permits must be between 1 and the limit.");
             refused(acquire(claim().setDemand(demand(1, -5, 2))), "A semaphore must have at least one permit.");
-            refused(acquire(claim().setDemand(demand(0, 0, 9))), "This version does not support the mode.");
+            refused(acquire(claim().setDemand(demand(0, 0, 9))), "This version of Locker does not support this lock mode.");
         }
 
         private Proto.Demand demand(int permits, int limit, int mode) {
@@ -275,7 +275,7 @@ class WireCodecTest {
                     .build();
             assertThatIllegalArgumentException()
                     .isThrownBy(() -> ServiceMessageCodec.read(word))
-                    .withMessage("This version does not support the reply.");
+                    .withMessage("This version of Locker does not support this type of reply.");
         }
     }
 

@@ -86,7 +86,7 @@ record ZooKeeperAddress(
         if (!ROOT.matcher(root).matches() || (root + "/").startsWith("/zookeeper/")) {
             throw new IllegalArgumentException(
                     "The root must be a path outside /zookeeper, such as /apps/locker, with at most 8 segments; each"
-                            + " segment must have 1 to 64 of the characters A-Z a-z 0-9 _ . - and must not start with a"
+                            + " segment must have 1 to 64 characters from [A-Za-z0-9_.-] and must not start with a"
                             + " dot. root="
                     + root);
         }
@@ -97,7 +97,7 @@ record ZooKeeperAddress(
         String sasl = uri.parameters().get("sasl");
         String acl = uri.parameters().getOrDefault("acl", digest == null && sasl == null ? "open" : "creator");
         if (!acl.equals("open") && !acl.equals("creator")) {
-            throw new IllegalArgumentException("The parameter acl must be creator or open. acl=" + acl);
+            throw new IllegalArgumentException("The parameter 'acl' must be creator or open. acl=" + acl);
         }
         return new Login(digest, sasl, acl.equals("creator"));
     }
@@ -108,7 +108,7 @@ record ZooKeeperAddress(
         boolean hasCert = uri.file("cert").isPresent();
         if (keyStore != null && options == null) {
             throw new IllegalArgumentException(
-                    "The parameter keyStore requires TLS; use zookeepers://. address=" + uri);
+                    "The parameter 'keyStore' requires TLS; use zookeepers://. address=" + uri);
         }
         if (keyStore != null && hasCert) {
             throw new IllegalArgumentException("The address must not have both keyStore and cert. address=" + uri);

@@ -33,8 +33,8 @@ final class ZooKeeperErrors {
         String fields = " address=" + address + " code=" + code;
         String lasting = switch (code) {
             case NOAUTH -> "ZooKeeper denies access; check the user, the password and the ACL of the root.";
-            case AUTHFAILED -> "The login to ZooKeeper failed; check the JAAS section named by the parameter sasl.";
-            case SESSIONCLOSEDREQUIRESASLAUTH -> "ZooKeeper requires SASL authentication; set the parameter sasl.";
+            case AUTHFAILED -> "The login to ZooKeeper failed; check the JAAS section named by the parameter 'sasl'.";
+            case SESSIONCLOSEDREQUIRESASLAUTH -> "ZooKeeper requires SASL authentication; set the parameter 'sasl'.";
             case INVALIDACL -> "The client is not authenticated with ZooKeeper; provide credentials, or set acl=open.";
             case QUOTAEXCEEDED -> "The root has reached its quota in ZooKeeper; raise the quota.";
             case UNIMPLEMENTED ->

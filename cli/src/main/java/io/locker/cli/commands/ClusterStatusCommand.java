@@ -37,7 +37,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object per line.")
     boolean json;
 
-    @Option(names = "--check", description = "Exit with 69 unless all members serve or follow without lag.")
+    @Option(names = "--check", description = "Exit with status 69 unless all members serve or follow without lag.")
     boolean check;
 
     @Override

@@ -34,7 +34,7 @@ final class JobsCommand implements Callable<Integer> {
     @Option(
             names = "--succeeded-within",
             paramLabel = "TIME",
-            description = "Exit with 1 unless each job has succeeded within this time.")
+            description = "Exit with status 1 unless each job has succeeded within this time.")
     @Nullable
     String succeededWithin;
 

@@ -61,8 +61,8 @@ final class ExitCodeTest extends CommandTest {
                 rabbitmq, rabbitmqs, redis, redis-sentinel, rediss, rediss-sentinel, valkey, valkeys, \
                 zookeeper, zookeepers]
                 run --at file:/?x=1 a -- true | 78  | The address has a parameter that this backend does not support.
-                run --at file:/dev/null/x a -- true | 69 | The directory of the database cannot be used
-                ls --at file:/dev/null/x          | 69  | The directory of the database cannot be used
+                run --at file:/dev/null/x a -- true | 69 | The database directory cannot be used
+                ls --at file:/dev/null/x          | 69  | The database directory cannot be used
                 nonsense                          | 64  | Unknown command.
                 ls --nonsense                     | 64  | Unknown option.
                 show                              | 64  | Missing required parameter: 'NAME'

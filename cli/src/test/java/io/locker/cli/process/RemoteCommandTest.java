@@ -26,7 +26,7 @@ final class RemoteCommandTest extends CommandTest {
             TestProcess locker = locker(words.toArray(String[]::new));
 
             assertThat(locker.exitCode(FILLS_CACHE)).isEqualTo(69);
-            assertThat(locker.err()).startsWith("locker: Locker's server cannot be reached. address=127.0.0.1:" + port);
+            assertThat(locker.err()).startsWith("locker: The Locker server cannot be reached. address=127.0.0.1:" + port);
             assertThat(locker.err().lines()).hasSize(1);
         }
     }
@@ -35,7 +35,7 @@ final class RemoteCommandTest extends CommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "locker:|An address of Locker's server must name a host",
+                "locker:|A Locker server address must include a host",
                 "locker://one:x|An address must have valid hosts",
                 "locker://one?token=geheim&x=1|The address has a parameter that this backend does not support.",
             })

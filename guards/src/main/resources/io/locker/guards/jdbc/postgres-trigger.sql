@@ -73,7 +73,7 @@ begin
       execute format('create trigger locker_guard_truncate before truncate on %s
         for each statement execute function $protected_locker_guard()', part);
     exception when insufficient_privilege then
-      raise warning 'This partition belongs to somebody else, and can be truncated without a token. table=%', part;
+      raise warning 'This partition is owned by another role, and can be truncated without a token. table=%', part;
     end;
   end loop;
 end $body$;

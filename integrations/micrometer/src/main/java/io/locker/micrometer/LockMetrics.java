@@ -54,7 +54,7 @@ public final class LockMetrics implements LockObserver {
 
         TemplateMeters(String template) {
             tags = Tags.of("lock", template);
-            gauge("locker.waiting", "Claims of this process that are waiting", waiting);
+            gauge("locker.waiting", "Number of waiting claims in this process", waiting);
             gauge("locker.held", "Current holds of this process", holding);
             acquired = acquireTimer("acquired");
             released = holdTimer("released");

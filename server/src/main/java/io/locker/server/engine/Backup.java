@@ -61,7 +61,7 @@ public record Backup(Position position, List<byte[]> chunks) {
     public record InitialLogState(Position position, LogStateMachine.Image image) {}
 
     /**
-     * Copies the list.
+     * Creates an instance with a copy of the given list.
      *
      * @param position the position in the log
      * @param chunks the bytes of the file

@@ -3,7 +3,7 @@ package io.locker.server.engine;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Thrown if this node does not serve clients. Another node may. */
+/** Thrown if this node is not currently serving clients. Another node may. */
 public final class NotServingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

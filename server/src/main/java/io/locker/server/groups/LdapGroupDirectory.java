@@ -73,7 +73,7 @@ record LdapGroupDirectory(
         }
         boolean ldaps = uri.scheme().equals("ldaps");
         if (ldaps && uri.file("ca").isPresent()) {
-            throw new IllegalArgumentException("The parameter ca turns on StartTLS, so it requires ldap://.");
+            throw new IllegalArgumentException("The parameter 'ca' turns on StartTLS, so it requires ldap://.");
         }
         Optional<String> dn = Optional.ofNullable(uri.parameters().get("bindDn"));
         Optional<Path> passwordFile = uri.file("passwordFile");

@@ -22,7 +22,7 @@ public record LogStatus(String address, Term latest, List<String> members, long 
     public record Term(long number, Optional<String> leader) {}
 
     /**
-     * Copies the list.
+     * Creates an instance with a copy of the given list.
      *
      * @param address this node's peer address
      * @param latest the term

@@ -295,7 +295,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     static PeerId peer(String address) {
         PeerId peer = new PeerId();
         if (!peer.parse(address)) {
-            throw new LogException("The address of a node must have the form host:port. address=" + address, null);
+            throw new LogException("A node address must have the form host:port. address=" + address, null);
         }
         return peer;
     }

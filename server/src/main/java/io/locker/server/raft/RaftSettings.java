@@ -25,7 +25,7 @@ public record RaftSettings(Path directory, String address, String listen, Group 
      */
     public record Group(String name, List<String> nodes, boolean founds) {
         /**
-         * Copies the list.
+         * Creates an instance with a copy of the given list.
          *
          * @param name the group's name
          * @param nodes all nodes

@@ -84,7 +84,7 @@ final class HttpPortTest {
             String at = "locker://127.0.0.1:" + other.getAddress().getPort();
             assertThatThrownBy(() -> Locker.open(at))
                     .isInstanceOf(BackendUnavailableException.class)
-                    .hasMessageStartingWith("Locker's server cannot be reached.");
+                    .hasMessageStartingWith("The Locker server cannot be reached.");
             try (ClusterAdminClient nodes = ClusterAdminClient.open(at, Duration.ofSeconds(5))) {
                 assertThat(nodes.status().get(0).view()).isEqualTo(Optional.empty());
             }

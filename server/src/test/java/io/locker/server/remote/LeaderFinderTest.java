@@ -143,7 +143,7 @@ final class LeaderFinderTest {
 
         refused(
                 RemoteTestSupport.at(endpoint.port()),
-                "Locker's server is temporarily unavailable. address=127.0.0.1:");
+                "The Locker server is temporarily unavailable. address=127.0.0.1:");
     }
 
     @Test
@@ -153,7 +153,7 @@ final class LeaderFinderTest {
 
         refused(
                 RemoteTestSupport.at(endpoint.port()),
-                "Locker's server is temporarily unavailable. address=127.0.0.1:");
+                "The Locker server is temporarily unavailable. address=127.0.0.1:");
     }
 
     @Test
@@ -245,7 +245,7 @@ final class LeaderFinderTest {
             }
             assertThat(why)
                     .isInstanceOf(BackendUnavailableException.class)
-                    .hasMessageStartingWith("Locker's server is temporarily unavailable. address=127.0.0.1:")
+                    .hasMessageStartingWith("The Locker server is temporarily unavailable. address=127.0.0.1:")
                     .hasMessageEndingWith("detail=This node is not the leader.");
         }
 
@@ -283,14 +283,14 @@ final class LeaderFinderTest {
         void whenNobodyListens() {
             refused(
                     RemoteTestSupport.at(TestServers.freePort()),
-                    "Locker's server cannot be reached. address=127.0.0.1:");
+                    "The Locker server cannot be reached. address=127.0.0.1:");
         }
 
         @Test
         void whenNobodyKnowsTheHost() {
             refused(
                     "locker://nowhere.invalid",
-                    "Locker's server cannot be reached. address=nowhere.invalid:7420 detail=");
+                    "The Locker server cannot be reached. address=nowhere.invalid:7420 detail=");
         }
 
         @Test
@@ -301,7 +301,7 @@ final class LeaderFinderTest {
 
             refused(
                     RemoteTestSupport.at(endpoint.port(), TestServers.freePort()),
-                    "Locker's server denies this user access. address=127.0.0.1:");
+                    "The Locker server denies this user access. address=127.0.0.1:");
         }
 
         @Test
@@ -311,7 +311,7 @@ final class LeaderFinderTest {
 
                 refused(
                         RemoteTestSupport.at(socket.getLocalPort()),
-                        "Locker's server cannot be reached. address=127.0.0.1:");
+                        "The Locker server cannot be reached. address=127.0.0.1:");
             }
         }
 
@@ -350,7 +350,7 @@ final class LeaderFinderTest {
 
         @Test
         void aBackendThatCannotBeOpenedLeavesNoneBehind() {
-            refused(RemoteTestSupport.at(TestServers.freePort()), "Locker's server cannot be reached.");
+            refused(RemoteTestSupport.at(TestServers.freePort()), "The Locker server cannot be reached.");
 
             Await.until("all have ended", () -> more().isEmpty());
         }

@@ -206,7 +206,7 @@ final class RemoteConnectionTest {
                 core.lastGuest().sink().end(new BackendUnavailableException("Enough.", null), Optional.empty());
 
                 assertThat(listener.end())
-                        .hasMessageStartingWith("The connection to Locker's server ended. address=127.0.0.1:")
+                        .hasMessageStartingWith("The connection to the Locker server ended. address=127.0.0.1:")
                         .hasMessageEndingWith("detail=Enough.");
                 connection.send(List.of(beat(1)));
                 connection.close();
@@ -311,7 +311,7 @@ final class RemoteConnectionTest {
                 long begin = System.nanoTime();
 
                 assertThat(listener.end())
-                        .hasMessageStartingWith("Locker's server is not responding. address=127.0.0.1:");
+                        .hasMessageStartingWith("The Locker server is not responding. address=127.0.0.1:");
                 Await.inTime(begin, lease, "until the line ended");
             }
         }

@@ -123,7 +123,7 @@ class SecuredServerTest {
 
         unavailable(
                 "lockers://127.0.0.1:" + address.httpPort() + "?ca=" + other.ca(),
-                "The certificate of Locker's server is not trusted; name its authority with the parameter ca.");
+                "The Locker server's certificate is not trusted; name its authority with the parameter 'ca'.");
     }
 
     @Test
@@ -195,7 +195,7 @@ class SecuredServerTest {
 
     @Test
     void whoShowsNothingIsNotLetIn() {
-        unavailable(at("lockers", "?ca=" + authority.ca()), "Locker's server could not authenticate this client.");
+        unavailable(at("lockers", "?ca=" + authority.ca()), "The Locker server could not authenticate this client.");
     }
 
     @Test
@@ -204,7 +204,7 @@ class SecuredServerTest {
 
         assertThatThrownBy(() -> take(at("lockers", "?ca=" + authority.ca() + "&token=" + wrong), "jobs/1"))
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageContaining("Locker's server could not authenticate this client.")
+                .hasMessageContaining("The Locker server could not authenticate this client.")
                 .hasMessageNotContaining(wrong);
     }
 
@@ -214,7 +214,7 @@ class SecuredServerTest {
 
         unavailable(
                 asAnn(other.ca()),
-                "The certificate of Locker's server is not trusted; name its authority with the parameter ca.");
+                "The Locker server's certificate is not trusted; name its authority with the parameter 'ca'.");
     }
 
     @Test
@@ -223,14 +223,14 @@ class SecuredServerTest {
         authority.issueFor("elsewhere", "elsewhere.example.org");
         server = start(authority.files("elsewhere", ClientAuth.NONE));
 
-        unavailable(asAnn(authority.ca()), "The certificate of Locker's server is for another host.");
+        unavailable(asAnn(authority.ca()), "The Locker server's certificate is for another host.");
     }
 
     @Test
     void aClientWithoutTlsIsToldToUseIt() {
         assertThatThrownBy(() -> take(at("locker", ""), "jobs/1"))
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageStartingWith("Locker's server requires TLS");
+                .hasMessageStartingWith("The Locker server requires TLS");
     }
 
     @Test

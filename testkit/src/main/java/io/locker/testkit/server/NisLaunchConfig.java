@@ -34,7 +34,7 @@ public record NisLaunchConfig(Map<String, List<String>> sources, String options,
     private static final String SCRIPT = "nis-server.sh";
 
     /**
-     * Describes a master that lets users change their GECOS field.
+     * Returns the configuration of a master that lets users change their GECOS field.
      *
      * @param passwd the lines of its accounts
      * @param group the lines of its groups
@@ -45,7 +45,7 @@ public record NisLaunchConfig(Map<String, List<String>> sources, String options,
     }
 
     /**
-     * Describes a machine with rpcbind and the tools of NIS, and without a NIS server.
+     * Returns a configuration that has rpcbind and the NIS tools but no NIS server.
      *
      * @return the machine
      */

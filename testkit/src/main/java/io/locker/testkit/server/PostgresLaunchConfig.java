@@ -52,7 +52,7 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
     private static final int PATIENCE_MILLIS = 1_000;
 
     /**
-     * Copies the settings.
+     * Creates an instance with a copy of the given settings.
      *
      * @param settings additional settings
      * @param primary the port of the primary if this server is a standby; otherwise 0

@@ -141,7 +141,7 @@ public final class MemoryService implements AutoCloseable {
         unreachable = gone;
     }
 
-    /** Executes the next call, and closes its connection instead of sending the response. */
+    /** Drops the next response: the call is executed, but its connection is closed. */
     public void dropWhatIsSaidNext() {
         change(table::dropNext);
     }

@@ -25,7 +25,7 @@ public interface LockSource extends AutoCloseable {
         return true;
     }
 
-    /** Breaks a lock, or returns false if it is not held with the token. May be called during a read. */
+    /** Breaks a lock if it is held with the given token, and returns whether it did. May be called during a read. */
     boolean breakHolds(LockName name, String reason, FencingToken token);
 
     /** Closes the connections. A later call of another method opens them again. */

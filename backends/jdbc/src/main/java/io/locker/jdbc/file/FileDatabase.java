@@ -139,13 +139,13 @@ final class FileDatabase {
             throw directoryUnusable(e);
         }
         if (Files.isDirectory(location.database())) {
-            throw errors.unavailable("The path of the database file is a directory; move it away.");
+            throw errors.unavailable("The database path refers to a directory; move or rename that directory.");
         }
     }
 
     private BackendUnavailableException directoryUnusable(IOException e) {
         return BackendUnavailableException.lasting(
-                "The directory of the database cannot be used; it must be a directory that this user can write to."
+                "The database directory cannot be used; it must be a directory that this user can write to."
                         + " path=" + location.directory() + " detail=" + e,
                 e);
     }

@@ -35,7 +35,7 @@ final class FileErrors {
             "The database file is damaged; stop its clients and move the directory away, and Locker will create a new"
                     + " one.",
             SQLiteErrorCode.SQLITE_NOTADB.code,
-            "The database file is not an SQLite database; move it away, or name another directory.",
+            "The database file is not an SQLite database; move the file, or name another directory.",
             SQLiteErrorCode.SQLITE_IOERR.code,
             "The operating system failed to read or write the database file; check the disk and the system log.");
 

@@ -180,12 +180,12 @@ final class MysqlAddress {
             case "verifyca" -> "verify-ca";
             case "verifyidentity", "verifyfull", "true", "strict", "rejectunauthorizedtrue" -> VERIFY_FULL;
             default ->
-                throw new IllegalArgumentException("The parameter sslMode must be DISABLED, PREFERRED, REQUIRED,"
+                throw new IllegalArgumentException("The parameter 'sslMode' must be DISABLED, PREFERRED, REQUIRED,"
                         + " VERIFY_CA or VERIFY_IDENTITY. address=" + uri);
         };
         if (hasFiles && (mode.equals("disable") || mode.equals(PREFERRED))) {
             throw new IllegalArgumentException(
-                    "The parameter sslMode must be REQUIRED or stronger if ca, cert or key is set. address=" + uri);
+                    "The parameter 'sslMode' must be REQUIRED or stronger if ca, cert or key is set. address=" + uri);
         }
         return mode;
     }

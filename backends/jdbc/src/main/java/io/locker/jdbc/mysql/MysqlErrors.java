@@ -34,7 +34,7 @@ final class MysqlErrors {
             Map.entry(1040, "The MySQL server has no connection left for this client; raise max_connections."),
             Map.entry(1049, "The database does not exist on the MySQL server; create it, or name another one."),
             Map.entry(DUPLICATE_KEY, "The row already exists."),
-            Map.entry(1114, "The disk of the MySQL server is full; free some space and try again."),
+            Map.entry(1114, "The MySQL server is out of disk space; free some space and try again."),
             Map.entry(1205, "The request timed out waiting for another transaction; check for a hung transaction."),
             Map.entry(DEADLOCK, "The request timed out after repeated conflicts with other transactions."),
             Map.entry(IN_TRANSACTION, "The connection has an open transaction; give Locker a DataSource of its own."),

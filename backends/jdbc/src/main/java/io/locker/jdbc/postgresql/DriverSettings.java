@@ -95,7 +95,7 @@ final class DriverSettings {
         settings.replace(SSL_MODE, "require", "verify-ca");
         if (!settings.getOrDefault(SSL_MODE, "").startsWith("verify-")) {
             throw new IllegalArgumentException(
-                    "The parameter sslmode must be require or stronger if ca, cert or key is set. address=" + uri);
+                    "The parameter 'sslmode' must be require or stronger if ca, cert or key is set. address=" + uri);
         }
         TlsOptions unusedExceptForValidation = TlsOptions.of(uri, true, uri.scheme());
         uri.file("ca").ifPresent(file -> settings.put(ROOT_CERT, file.toString()));
@@ -114,7 +114,7 @@ final class DriverSettings {
             settings.putIfAbsent(SSL_FACTORY, DefaultJavaSSLFactory.class.getName());
             if (!settings.computeIfAbsent(SSL_MODE, name -> VERIFY_FULL).equals(VERIFY_FULL)) {
                 throw new IllegalArgumentException(
-                        "The parameter sslmode must be verify-full with sslrootcert=system. address=" + uri);
+                        "The parameter 'sslmode' must be verify-full with sslrootcert=system. address=" + uri);
             }
         } else if ("require".equals(settings.get(SSL_MODE))) {
             uri.file(ROOT_CERT).filter(Files::isRegularFile).ifPresent(file -> {

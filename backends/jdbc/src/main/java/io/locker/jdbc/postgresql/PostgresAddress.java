@@ -57,7 +57,7 @@ record PostgresAddress(
             Map.of(PGProperty.TARGET_SERVER_TYPE.getName(), PRIMARY, PGProperty.HOST_RECHECK_SECONDS.getName(), "0");
 
     /**
-     * Copies the collections.
+     * Creates an instance with a copy of the given collections.
      *
      * @param urls as above
      * @param settings as above
@@ -144,7 +144,7 @@ record PostgresAddress(
                 .orElse(options);
         String listen = parameters.getOrDefault(LISTEN, "true");
         if (!listen.equals("true") && !listen.equals("false")) {
-            throw new IllegalArgumentException("The parameter listen must be true or false. listen=" + listen);
+            throw new IllegalArgumentException("The parameter 'listen' must be true or false. listen=" + listen);
         }
         return options.withListening(listen.equals("true"));
     }

@@ -66,7 +66,7 @@ final class PostgresErrors {
             Map.entry("42883", MISSING),
             Map.entry("3F000", MISSING),
             Map.entry("23502", MISSING), // without an epoch, the revision is null
-            Map.entry("53100", "The disk of the PostgreSQL server is full; free some space and try again."),
+            Map.entry("53100", "The PostgreSQL server is out of disk space; free some space and try again."),
             Map.entry(
                     "55P03",
                     "Other requests blocked this lock for the whole request timeout; check for a hung transaction."),

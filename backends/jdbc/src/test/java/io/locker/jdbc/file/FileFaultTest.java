@@ -133,7 +133,7 @@ final class FileFaultTest {
         void aFileInPlaceOfTheDirectoryIsRefused() throws IOException {
             Files.writeString(directory(), "a file");
 
-            assertCannotOpen("The directory of the database cannot be used;");
+            assertCannotOpen("The database directory cannot be used;");
             assertThat(Files.readString(directory())).isEqualTo("a file");
         }
 

@@ -88,7 +88,7 @@ final class PostgresErrorsTest {
         @Test
         void isToldWithServerAndCode() {
             assertThat(errors.failed(said("53100"), true))
-                    .hasMessage("The disk of the PostgreSQL server is full; free some space and try again."
+                    .hasMessage("The PostgreSQL server is out of disk space; free some space and try again."
                             + " server=postgresql://db/app code=53100 detail=what it said");
             assertThat(errors.failed(said("0A000"), true))
                     .hasMessage("The request to the PostgreSQL server failed."

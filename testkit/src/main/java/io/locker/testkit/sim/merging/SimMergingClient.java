@@ -118,7 +118,7 @@ final class SimMergingClient {
             if (result != null && known.contains(result)) {
                 throw new Violation(
                         CheckedProperty.MERGED,
-                                "A caller received a result that other callers had received before the call. call="
+                                "A caller received a result that predates its call. call="
                                         + call);
             }
             if (result != null) {

@@ -5,7 +5,7 @@ import io.locker.api.LockName;
 import io.locker.statemachine.Demand;
 
 /**
- * A lock of a simulated world.
+ * The specification of a lock in a simulation.
  *
  * @param name its name
  * @param kind the way in which the lock is used
