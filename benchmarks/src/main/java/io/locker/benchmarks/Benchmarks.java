@@ -45,8 +45,7 @@ public final class Benchmarks {
         kinds.put("merge", new Kind("many callers on one row: locking compared with merging", MergeTrial::new));
         kinds.put("stream", new Kind("rabbitmq: compared with a bare stream message", LogOverheadTrial::ofStream));
         kinds.put("topic", new Kind("kafka: compared with a bare topic record", LogOverheadTrial::ofTopic));
-        kinds.put(
-                "server", new Kind("locker: server compared with etcd and ZooKeeper", ServerComparisonTrial::new));
+        kinds.put("server", new Kind("locker: server compared with etcd and ZooKeeper", ServerComparisonTrial::new));
         kinds.put(
                 "crowd",
                 new Kind("locker: many locks, sessions and waiting claims on one node", NodeCapacityTrial::new));
@@ -54,9 +53,7 @@ public final class Benchmarks {
         kinds.put("memory", new Kind("heap for each hold and each waiting claim", HeapUsageTrial::new));
         kinds.put("names", new Kind("a store: many awaited and held names in one client", ManyNamesTrial::new));
         kinds.put("idle", new Kind("processor time of clients that only hold a lock", IdleClientTrial::new));
-        kinds.put(
-                "faults",
-                new Kind("fault tolerance, compared with Redisson and Curator", FaultMatrixTrial::new));
+        kinds.put("faults", new Kind("fault tolerance, compared with Redisson and Curator", FaultMatrixTrial::new));
         return kinds;
     }
 

@@ -1,6 +1,5 @@
 package io.locker.benchmarks;
 
-import io.locker.testkit.TestProcess;
 import io.locker.benchmarks.lab.JavaProcess;
 import io.locker.benchmarks.lab.Report;
 import io.locker.benchmarks.lab.Samples;
@@ -8,6 +7,7 @@ import io.locker.benchmarks.lab.ScratchDirectory;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.lab.SystemDescription;
 import io.locker.benchmarks.lab.Trial;
+import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,7 +88,10 @@ final class CommandStartupTrial implements Trial {
     }
 
     private static long run(List<String> command, ScratchDirectory scratch) {
-        TestProcess.Builder builder = TestProcess.command(command).environment("LOCKER_AT", scratch.locks()).pipeOutput().inheritErrors();
+        TestProcess.Builder builder = TestProcess.command(command)
+                .environment("LOCKER_AT", scratch.locks())
+                .pipeOutput()
+                .inheritErrors();
         long begin = System.nanoTime();
         builder.run().requireSuccess(); // the command prints at most one line, which fits into the pipe
         return System.nanoTime() - begin;

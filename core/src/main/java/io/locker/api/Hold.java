@@ -113,9 +113,9 @@ public interface Hold extends AutoCloseable {
     FencingToken token();
 
     /**
-     * Returns the session that owns this hold, as shown by {@link DistributedLock#inspect()}. The holds of a
-     * client that have the same lease share one session (on a partitioned log, one per partition), and no other client
-     * ever uses it. No I/O.
+     * Returns the session that owns this hold, as shown by {@link DistributedLock#inspect()}. The holds of a client
+     * that have the same lease share one session (on a partitioned log, one per partition), and no other client ever
+     * uses it. No I/O.
      *
      * @return the id of the session
      */
@@ -165,8 +165,8 @@ public interface Hold extends AutoCloseable {
     }
 
     /**
-     * Returns a future that completes normally when the client detects that this hold is lost. It never completes
-     * if the hold is released first. Completing or cancelling the returned future has no effect on the hold.
+     * Returns a future that completes normally when the client detects that this hold is lost. It never completes if
+     * the hold is released first. Completing or cancelling the returned future has no effect on the hold.
      *
      * @return a new future of the loss
      */

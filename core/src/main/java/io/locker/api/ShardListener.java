@@ -1,8 +1,8 @@
 package io.locker.api;
 
 /**
- * A listener that is notified when a member gains or loses a shard. A member makes one call at a time, on a thread of its own. Each call of
- * {@link #gained} is followed by exactly one call of {@link #lost} for that shard.
+ * A listener that is notified when a member gains or loses a shard. A member makes one call at a time, on a thread of
+ * its own. Each call of {@link #gained} is followed by exactly one call of {@link #lost} for that shard.
  *
  * <p>A call must return within 30 seconds or one lease, whichever is longer. Otherwise the member releases all its
  * shards, and stays out of the group until the call returns.

@@ -71,7 +71,8 @@ final class HoldBreaker {
         if (update == null) {
             throw new OutcomeUnknownException(
                     "The backend did not respond in time; the lock may have been broken, or may still be. name="
-                            + name.value(), null);
+                            + name.value(),
+                    null);
         }
         return !(update instanceof ClaimUpdate.Done result && result.heldBack());
     }

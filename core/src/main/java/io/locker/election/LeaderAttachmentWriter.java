@@ -45,9 +45,8 @@ final class LeaderAttachmentWriter {
     /** Attaches a value in place of the one before; returns when the place has it. */
     void publish(String published) {
         if (published.length() > LONGEST) {
-            throw new IllegalArgumentException(
-                    "A published value must have at most " + LONGEST + " characters. election="
-                    + hold.name() + " length=" + published.length());
+            throw new IllegalArgumentException("A published value must have at most " + LONGEST
+                    + " characters. election=" + hold.name() + " length=" + published.length());
         }
         writing.lock();
         try {

@@ -86,8 +86,8 @@ final class HoldLogger {
             write("A thread is waiting for a lock that it acquired itself.", " waiting=" + waiting.getName());
         } else if (waiterWritten.compareAndSet(false, true)) {
             write(
-                    "A thread has been waiting a long time for a lock that its own process holds.", " waiting="
-                            + waiting.getName());
+                    "A thread has been waiting a long time for a lock that its own process holds.",
+                    " waiting=" + waiting.getName());
         }
     }
 

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * A hold that detects when the application discards it without releasing it. The client keeps no reference to it, so it can detect that the program has
- * dropped a hold without releasing it.
+ * A hold that detects when the application discards it without releasing it. The client keeps no reference to it, so it
+ * can detect that the program has dropped a hold without releasing it.
  *
  * <p>Methods that end the hold or may block for long keep this object reachable until they return.
  */

@@ -1,12 +1,12 @@
 package io.locker.hold;
 
-import io.locker.statemachine.RefusalMessages;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.statemachine.RefusalMessages;
 import io.locker.statemachine.Reply;
 import org.jspecify.annotations.Nullable;
 

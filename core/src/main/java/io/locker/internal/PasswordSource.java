@@ -78,8 +78,10 @@ public final class PasswordSource {
             }
             if (warned.compareAndSet(false, true)) {
                 System.getLogger(PasswordSource.class.getName())
-                        .log(Level.WARNING, "The client will keep using its previous password. "
-                                + e.getMessage(), e.getCause());
+                        .log(
+                                Level.WARNING,
+                                "The client will keep using its previous password. " + e.getMessage(),
+                                e.getCause());
             }
             return previous;
         }

@@ -119,9 +119,9 @@ public final class TlsOptions {
     }
 
     private byte[] read(@Nullable Path file) {
- if (file == null) {
- return new byte[0];
- }
+        if (file == null) {
+            return new byte[0];
+        }
         try {
             return Files.readAllBytes(file);
         } catch (IOException e) {

@@ -98,7 +98,8 @@ public final class MergePointRegistry {
     public boolean drain(Duration timeout) throws InterruptedException {
         long nanos = nanos(timeout);
         if (context.nestedWaits().current() != null) {
-            throw new IllegalStateException("A worker or computation must not call drain, because that would deadlock.");
+            throw new IllegalStateException(
+                    "A worker or computation must not call drain, because that would deadlock.");
         }
         draining = true;
         CompletableFuture<Boolean> drained = new CompletableFuture<>();
@@ -216,8 +217,7 @@ public final class MergePointRegistry {
 
     private static long nanos(@Nullable Duration longest) {
         if (longest != null && (longest.compareTo(Duration.ofMillis(1)) < 0 || longest.toDays() > 3650)) {
-            throw new IllegalArgumentException(
-                    "The timeout must be between 1 ms and ten years. timeout=" + longest);
+            throw new IllegalArgumentException("The timeout must be between 1 ms and ten years. timeout=" + longest);
         }
         return longest == null ? 0 : longest.toNanos();
     }

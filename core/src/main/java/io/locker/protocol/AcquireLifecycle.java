@@ -177,8 +177,8 @@ public final class AcquireLifecycle {
         return switch (intent) {
             case WAITING -> finish(Action.CLOSED);
             case TIMED_OUT -> traits.contains(Trait.FINAL_TRY) && !finalTry ? pause(Action.SEND) : giveUp();
-            case ABANDONED -> abort(new BackendUnavailableException(
-                    "The request could not be sent to the backend in time.", null));
+            case ABANDONED ->
+                abort(new BackendUnavailableException("The request could not be sent to the backend in time.", null));
             case CANCELLED -> giveUp();
         };
     }

@@ -120,8 +120,8 @@ public sealed interface LockOperation {
     record Attach(ClaimId id, String text, long keepMicros) implements LockOperation {}
 
     /**
-     * An operation that delivers results to waiting claims whose work a holder has performed for them. Those claims stop waiting;
-     * claims that are no longer waiting are skipped.
+     * An operation that delivers results to waiting claims whose work a holder has performed for them. Those claims
+     * stop waiting; claims that are no longer waiting are skipped.
      *
      * @param id the claim that holds the lock
      * @param results the result of each claim's work

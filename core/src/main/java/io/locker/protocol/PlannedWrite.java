@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 /** The lock as it would be if the next write carried a list of operations, with the answer to each. */
 final class PlannedWrite {
     /** The reply to results that must wait until earlier ones are read, or their receivers are found dead. */
-    static final Reply.Refused NO_ROOM =
-            new Reply.Refused(Reply.Refusal.LIMIT_REACHED, "The lock's document has no room for more results until earlier ones are read.");
+    static final Reply.Refused NO_ROOM = new Reply.Refused(
+            Reply.Refusal.LIMIT_REACHED,
+            "The lock's document has no room for more results until earlier ones are read.");
 
     private final int maxDocument;
     private final DecodedRecord decoded;

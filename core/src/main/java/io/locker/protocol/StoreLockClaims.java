@@ -168,8 +168,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
                     "The ticket has lost its place in the queue; take another ticket. " + claim.fields(), null);
         }
         return claim.sent > MAX_RESENDS
-                ? new OutcomeUnknownException(
-                        "The store lost the claim each time it was sent. " + claim.fields(), null)
+                ? new OutcomeUnknownException("The store lost the claim each time it was sent. " + claim.fields(), null)
                 : super.whyNotAgain(claim);
     }
 

@@ -184,7 +184,9 @@ public final class LogEntryCodec {
                         in.word().equals("queue"));
             case "settle" -> new Command.Settle(request(in), in.id(), results(in));
             case "attach" -> attach(request(in), in);
-            default -> throw new IllegalArgumentException("This version of Locker does not support this type of command. command=" + kind);
+            default ->
+                throw new IllegalArgumentException(
+                        "This version of Locker does not support this type of command. command=" + kind);
         };
     }
 

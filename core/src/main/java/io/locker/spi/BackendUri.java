@@ -162,9 +162,8 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
         Objects.requireNonNull(known, "known");
         for (String key : parameters.keySet()) {
             if (!known.contains(key)) {
-                throw new IllegalArgumentException(
-                        "The address has a parameter that this backend does not support. "
-                                + describeUnknown(key, known));
+                throw new IllegalArgumentException("The address has a parameter that this backend does not support. "
+                        + describeUnknown(key, known));
             }
         }
     }

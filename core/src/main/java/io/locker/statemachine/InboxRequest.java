@@ -114,7 +114,9 @@ public sealed interface InboxRequest {
             case "claim" -> new NewClaim(reader.claim(reader.id(), reader.demand()));
             case "withdraw" -> new Withdraw(reader.id());
             case "release" -> new Release(reader.id());
-            default -> throw new IllegalArgumentException("This version of Locker does not support this type of request. request=" + kind);
+            default ->
+                throw new IllegalArgumentException(
+                        "This version of Locker does not support this type of request. request=" + kind);
         };
     }
 }

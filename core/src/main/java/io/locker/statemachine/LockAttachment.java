@@ -19,7 +19,8 @@ public record LockAttachment(String text, long at, long until) {
      */
     public LockAttachment {
         if (at < 0 || until < 0) {
-            throw new IllegalArgumentException("The timestamps of a value must not be negative. at=" + at + " until=" + until);
+            throw new IllegalArgumentException(
+                    "The timestamps of a value must not be negative. at=" + at + " until=" + until);
         }
     }
 }

@@ -194,8 +194,9 @@ public final class LockDocumentCodec {
             case "result" -> out.id(ids.apply(in.id())).field("text", in.text("text"));
             case "broken" -> out.id(ids.apply(in.id())).broken(in.broken());
             case "value" -> out.attached(in.attached());
-            default -> throw new IllegalArgumentException(
-                    "The document has a line that this version does not support. fact=" + kind);
+            default ->
+                throw new IllegalArgumentException(
+                        "The document has a line that this version does not support. fact=" + kind);
         }
         in.end();
         out.end();
@@ -231,8 +232,9 @@ public final class LockDocumentCodec {
                 case "result" -> lock.note(newId(reader.id()), new Reply.Settled(reader.text("text")));
                 case "broken" -> lock.note(newId(reader.id()), reader.broken());
                 case "value" -> lock.attached = reader.attached();
-                default -> throw new IllegalArgumentException(
-                        "The document has a line that this version does not support. fact=" + kind);
+                default ->
+                    throw new IllegalArgumentException(
+                            "The document has a line that this version does not support. fact=" + kind);
             }
         }
 

@@ -208,8 +208,8 @@ public final class LockState extends LockStateMutations {
     }
 
     /**
-     * Completes waiting claims whose work a holder has performed for them. Each result is kept until its claim is withdrawn or
-     * released, or its session ends. Claims that are not waiting, or that carry no work, are skipped.
+     * Completes waiting claims whose work a holder has performed for them. Each result is kept until its claim is
+     * withdrawn or released, or its session ends. Claims that are not waiting, or that carry no work, are skipped.
      *
      * @param holder the claim that holds the lock
      * @param outcomes the result of the work, by claim

@@ -264,7 +264,9 @@ public final class TableSnapshot {
             case "withdrawn" -> Reply.WITHDRAWN;
             case "done" -> Reply.DONE;
             case "unknown" -> Reply.UNKNOWN;
-            default -> throw new IllegalArgumentException("This version of Locker does not support this type of reply. reply=" + kind);
+            default ->
+                throw new IllegalArgumentException(
+                        "This version of Locker does not support this type of reply. reply=" + kind);
         };
     }
 

@@ -1,6 +1,5 @@
 package io.locker.tableclient;
 
-import io.locker.statemachine.RefusalMessages;
 import io.locker.api.LimitReachedException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
@@ -8,6 +7,7 @@ import io.locker.service.ServiceMessage.CommandExecuted;
 import io.locker.service.ServiceMessage.LockDetails;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.LockView;
+import io.locker.statemachine.RefusalMessages;
 import io.locker.statemachine.Reply;
 
 /** What is said to a table on behalf of a session, and what its replies mean to those who asked. */

@@ -401,8 +401,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     /** What failed at last says nothing of what was sent before. */
     static LockException told(boolean maybeDone, LockException why) {
         return maybeDone && why.effect() == LockException.Effect.NOTHING_CHANGED
-                ? new OutcomeUnknownException(
-                        "The backend failed, but may already have executed the request.", why)
+                ? new OutcomeUnknownException("The backend failed, but may already have executed the request.", why)
                 : why;
     }
 

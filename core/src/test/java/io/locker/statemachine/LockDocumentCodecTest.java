@@ -285,7 +285,8 @@ class LockDocumentCodecTest {
         void thatAreUnknownAreRefused() {
             assertThatThrownBy(() -> InboxRequest.decode("steal a/1"))
                     .isInstanceOf(UnreadableDataException.class)
-                    .hasMessage("The request cannot be read. why=\"This version of Locker does not support this type of request."
+                    .hasMessage("The request cannot be read. why=\"This version of Locker does not"
+                            + " support this type of request."
                             + " request=steal\" text=steal a/1");
         }
 

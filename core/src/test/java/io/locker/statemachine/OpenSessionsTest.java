@@ -161,10 +161,8 @@ class OpenSessionsTest {
             table.apply(new Command.Withdraw(new RequestId("a", 2, 1), id("a1")));
 
             assertThat(table.apply(acquire(new RequestId("a", 1, 0))))
-                    .isEqualTo(
-                            new Reply.Refused(
-                                    Refusal.STALE,
-                                    "The client has already acknowledged this request. number=1 done=1"));
+                    .isEqualTo(new Reply.Refused(
+                            Refusal.STALE, "The client has already acknowledged this request. number=1 done=1"));
             assertThat(table.table().locks()).isEmpty();
         }
 

@@ -242,7 +242,8 @@ class TableSnapshotTest {
                     "locker-table 1;clock 1 2 3|The snapshot's end line is missing.|3",
                     "locker-table 1;clock 1 2 3;end 3|Lines are missing. written=3 read=2|3",
                     "locker-table 1;clock 1 2 3;end 2;end 3|The snapshot has data after its last line.|4",
-                    "locker-table 1;clock 1 2 3;weather fine;end 3|This version of Locker does not support this type of line.|3",
+                    "locker-table 1;clock 1 2 3;weather fine;end 3|This version of Locker does not"
+                            + " support this type of line.|3",
                     "locker-table 1;clock 1 2 3;lock x;weather fine"
                             + "|The document has a line that this version does not support."
                             + " fact=weather|4",

@@ -3,11 +3,8 @@ package io.locker.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,7 +12,10 @@ class QuickStartTest {
 
     @Test
     void itShipsTheOrderAndLeavesNoLock(@TempDir Path state) {
-        String output = TestProcess.java(List.of(), QuickStart.class).environment("XDG_STATE_HOME", state.toString()).run().requireSuccess();
+        String output = TestProcess.java(List.of(), QuickStart.class)
+                .environment("XDG_STATE_HOME", state.toString())
+                .run()
+                .requireSuccess();
 
         assertThat(output).contains("Order 42 is shipped.");
         assertThat(state.resolve("locker").resolve("locker.db")).exists();

@@ -76,8 +76,7 @@ public record NodeAddress(String host, int peerPort, int grpcPort, int httpPort)
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "A node address must have the form host:peer/grpc/http. address=" + whole + " port=" + text,
-                    e);
+                    "A node address must have the form host:peer/grpc/http. address=" + whole + " port=" + text, e);
         }
     }
 

@@ -83,7 +83,9 @@ final class NodeMetrics implements FsyncListener, TableObserver {
         out.gauge("locker_longest_queue", "claims waiting for the most contended lock", table.longestQueue());
         out.gauge("locker_oldest_hold_seconds", "the age of the oldest hold", table.oldestHoldMicros() / 1e6);
         out.gauge("locker_table_bytes", "estimated heap used by sessions, locks and claims", table.bytes());
-        out.gauge("locker_table_limit_bytes", "the table size above which new sessions and claims are refused",
+        out.gauge(
+                "locker_table_limit_bytes",
+                "the table size above which new sessions and claims are refused",
                 tableLimit);
         out.gauge("locker_raft_unreachable_members", "members that do not respond to the leader", sample.unreachable());
         fsyncs.write(out, "locker_fsync_seconds", "how long it took to write log entries and force them to disk");
@@ -94,7 +96,8 @@ final class NodeMetrics implements FsyncListener, TableObserver {
         out.gauge("locker_heap_used_bytes", "heap in use, including garbage", java.totalMemory() - java.freeMemory());
         out.gauge("locker_heap_max_bytes", "the maximum heap size", java.maxMemory());
         out.counter(
-                "locker_sessions_expired_total", "sessions that expired while this node was the leader",
+                "locker_sessions_expired_total",
+                "sessions that expired while this node was the leader",
                 expiredSessions.sum());
         out.header("locker_build_info", "gauge", "always 1; the label has the version of this node");
         out.sample("locker_build_info{version=\"" + VERSION + "\"}", 1);

@@ -60,8 +60,7 @@ public final class Await {
         long pause = FIRST_LOOK_NANOS;
         while (!condition.getAsBoolean()) {
             if (left(begin, atMost) < 0) {
-                throw new OutOfTime(
-                        "Timed out waiting for a condition. awaited=" + what + " atMost=" + atMost, null);
+                throw new OutOfTime("Timed out waiting for a condition. awaited=" + what + " atMost=" + atMost, null);
             }
             LockSupport.parkNanos(pause);
             pause = Math.min(SELDOM_NANOS, pause + pause / 4);
@@ -171,8 +170,8 @@ public final class Await {
         Duration took = Duration.ofNanos(System.nanoTime() - begin);
         if (left(begin, atMost) < 0) {
             throw new OutOfTime(
-                    "The operation took too long. what=" + what + " took=" + took.toMillis() + "ms atMost="
-                            + atMost, null);
+                    "The operation took too long. what=" + what + " took=" + took.toMillis() + "ms atMost=" + atMost,
+                    null);
         }
         return took;
     }

@@ -79,7 +79,10 @@ abstract class ServiceSessionTests {
         b().carry(ManualServiceClient.release(first, 2, 1));
 
         ServiceContract.awaitGrant(newer, second);
-        Await.always(A_WHILE, "the older connection receives no events", () -> a().events().isEmpty());
+        Await.always(
+                A_WHILE,
+                "the older connection receives no events",
+                () -> a().events().isEmpty());
         assertThat(a().carry(new Command.Heartbeat(second))).isEqualTo(Reply.DONE);
     }
 
@@ -105,7 +108,8 @@ abstract class ServiceSessionTests {
         String session = a().open(SHORT);
         a().carry(ManualServiceClient.acquire(session, 1, name()));
         a().close();
-        Await.until("the session's lock is free", () -> b().look(name()).document().isEmpty());
+        Await.until(
+                "the session's lock is free", () -> b().look(name()).document().isEmpty());
 
         ManualServiceClient again = contract().talk();
 

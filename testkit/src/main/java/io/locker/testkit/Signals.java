@@ -17,7 +17,10 @@ public final class Signals {
      * @param pid a process id, or the negated id of a process group
      */
     public static void send(String name, long pid) {
-        if (TestProcess.command("sh", "-c", "kill -s " + name + " -- " + pid).run().exitCode() != 0) {
+        if (TestProcess.command("sh", "-c", "kill -s " + name + " -- " + pid)
+                        .run()
+                        .exitCode()
+                != 0) {
             throw new AssertionError("The signal could not be sent. signal=" + name + " pid=" + pid);
         }
         if (name.equals("STOP")) {

@@ -28,8 +28,7 @@ abstract class StoreWakeTests extends StoreContractPart {
     @BeforeEach
     void deliversWakeUps() {
         Assumptions.assumeTrue(
-                store().capabilities().has(Capability.PUSH),
-                "This store delivers no wake-ups; its clients poll.");
+                store().capabilities().has(Capability.PUSH), "This store delivers no wake-ups; its clients poll.");
     }
 
     @Test

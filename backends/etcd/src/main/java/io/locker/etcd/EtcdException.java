@@ -50,7 +50,9 @@ final class EtcdException extends Exception {
             new Meaning(
                     "no leader", Kind.NOT_ACCEPTED, "The etcd cluster has no leader; check for members that are down."),
             new Meaning("too many requests", Kind.NOT_ACCEPTED, "The etcd cluster is overloaded."),
-            new Meaning("not supported for learner", Kind.NOT_ACCEPTED,
+            new Meaning(
+                    "not supported for learner",
+                    Kind.NOT_ACCEPTED,
                     "The etcd member is a learner and cannot serve the request."),
             new Meaning(
                     "invalid auth token|revision of auth store is old",
@@ -66,8 +68,9 @@ final class EtcdException extends Exception {
                     Kind.DENIED,
                     "Authentication with etcd failed; check the user name and password."),
             new Meaning(
-                    "permission denied", Kind.DENIED,
-                            "The etcd user must have a role with readwrite permission on the prefix."),
+                    "permission denied",
+                    Kind.DENIED,
+                    "The etcd user must have a role with readwrite permission on the prefix."),
             new Meaning(
                     "request is too large|received message larger than max",
                     Kind.REFUSED,
@@ -148,9 +151,8 @@ final class EtcdException extends Exception {
     EtcdException beside(Collection<EtcdException> unusable) {
         return unusable.stream()
                 .findFirst()
-                .map(other ->
-                        new EtcdException(kind, sentence +
-                                " Another member failed: " + other.sentence, other.detail, this))
+                .map(other -> new EtcdException(
+                        kind, sentence + " Another member failed: " + other.sentence, other.detail, this))
                 .orElse(this);
     }
 

@@ -72,8 +72,8 @@ final class EtcdGatewayTest {
     void anotherServerIsRefusedAtOnce(String response) {
         proxy.respondWith(response);
 
-        EtcdTestStore.assertRefusedForGood(proxy.address(),
-                "does not offer the gRPC API or the JSON gateway of etcd 3.4");
+        EtcdTestStore.assertRefusedForGood(
+                proxy.address(), "does not offer the gRPC API or the JSON gateway of etcd 3.4");
     }
 
     @Test

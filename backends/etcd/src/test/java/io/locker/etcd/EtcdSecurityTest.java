@@ -177,8 +177,8 @@ final class EtcdSecurityTest {
 
             EtcdTestStore.assertRefusedForGood(wrongNameFirst.replace(ca + "&", ""), "TLS handshake with etcd failed");
             EtcdTestStore.assertRefusedForGood(server.url() + "?" + identity, "TLS handshake with etcd failed");
-            EtcdTestStore.assertRefusedForGood(address.replace("127.0.0.1", "localhost"),
-                    "TLS handshake with etcd failed");
+            EtcdTestStore.assertRefusedForGood(
+                    address.replace("127.0.0.1", "localhost"), "TLS handshake with etcd failed");
             String oneIsDown = server.url() + ",127.0.0.1:" + TestServers.freePort() + "?" + identity;
             assertThatThrownBy(() -> EtcdTestStore.open(oneIsDown, Duration.ofSeconds(4)))
                     .hasMessageContaining("TLS handshake with etcd failed");

@@ -86,9 +86,8 @@ final class KafkaErrors {
             return "Authentication with Kafka failed; check the user name, the password and the sasl.* settings.";
         }
         if (cause instanceof AuthorizationException) {
-            return
-                    "This Kafka user lacks a permission that Locker needs; docs/backends/kafka.md lists the required"
-                            + " permissions.";
+            return "This Kafka user lacks a permission that Locker needs; docs/backends/kafka.md lists the required"
+                    + " permissions.";
         }
         if (cause instanceof TimeoutException) {
             return "Kafka cannot be reached, or did not respond in time.";

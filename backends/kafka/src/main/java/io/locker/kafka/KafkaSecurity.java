@@ -70,7 +70,8 @@ final class KafkaSecurity {
                     !given.containsKey(SaslConfigs.SASL_JAAS_CONFIG),
                     "Credentials must be set either in the address or in sasl.jaas.config, not both.");
             settings.putIfAbsent(PROTOCOL, "SASL_SSL");
-            require(hasProtocol(settings, "SASL_.*"),
+            require(
+                    hasProtocol(settings, "SASL_.*"),
                     "Credentials in the address require a security.protocol with SASL.");
             settings.put(SaslConfigs.SASL_JAAS_CONFIG, module + " required;");
             settings.put(SaslConfigs.SASL_CLIENT_CALLBACK_HANDLER_CLASS, LoginHandler.class);

@@ -111,8 +111,9 @@ final class NisAccountClient implements AutoCloseable {
             return address.connect(YpConstants.YPPASSWDD, deadline);
         } catch (IOException e) {
             throw new BackendUnavailableException(
-                    "Could not connect to yppasswdd on the NIS master. address="
-                            + address + " detail=" + e.getMessage(), e);
+                    "Could not connect to yppasswdd on the NIS master. address=" + address + " detail="
+                            + e.getMessage(),
+                    e);
         }
     }
 

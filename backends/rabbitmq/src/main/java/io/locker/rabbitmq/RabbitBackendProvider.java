@@ -7,8 +7,8 @@ import io.locker.spi.Checkup;
 import java.util.Set;
 
 /**
- * The provider of {@code rabbitmq:} and, with TLS, {@code rabbitmqs:} backends. An example address is {@code
- * rabbitmq://user:password@host:5672/vhost?stream=locker}.
+ * The provider of {@code rabbitmq:} and, with TLS, {@code rabbitmqs:} backends. An example address is
+ * {@code rabbitmq://user:password@host:5672/vhost?stream=locker}.
  */
 public final class RabbitBackendProvider implements BackendProvider {
 

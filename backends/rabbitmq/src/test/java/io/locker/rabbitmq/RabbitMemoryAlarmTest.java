@@ -1,18 +1,16 @@
 package io.locker.rabbitmq;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.testkit.TestProcess;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.RabbitLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,6 +67,10 @@ final class RabbitMemoryAlarmTest {
         List<String> command = new ArrayList<>(List.of(
                 Files.isExecutable(DEBIANS) ? DEBIANS.toString() : "rabbitmqctl", "-n", node, "--erlang-cookie", node));
         command.addAll(List.of(words));
-        TestProcess.command(command).environment("ERL_EPMD_PORT", epmdPort).environment("HOME", home.toString()).run().requireSuccess();
+        TestProcess.command(command)
+                .environment("ERL_EPMD_PORT", epmdPort)
+                .environment("HOME", home.toString())
+                .run()
+                .requireSuccess();
     }
 }

@@ -4,8 +4,6 @@ import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.RabbitLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -18,7 +16,8 @@ final class RabbitTestCluster implements AutoCloseable {
     /** Through one {@code epmd} the nodes find one another. It is nobody's part, because each node may be killed. */
     RabbitTestCluster(RabbitLaunchConfig base) {
         int port = TestServers.freePort();
-        epmd = TestProcess.command("epmd", "-port", "" + port, "-address", "127.0.0.1").start();
+        epmd = TestProcess.command("epmd", "-port", "" + port, "-address", "127.0.0.1")
+                .start();
         String name = "locker" + UUID.randomUUID().toString().substring(0, 8);
         RabbitLaunchConfig kind = base.with(
                 "cluster_formation.peer_discovery_backend = classic_config",

@@ -113,7 +113,7 @@ final class ForeignParameters {
 
     private IllegalArgumentException conflict(String setting) {
         return new IllegalArgumentException(
-                "The address specifies the same setting twice; remove one occurrence. setting="
-                        + setting + " address=" + uri);
+                "The address specifies the same setting twice; remove one occurrence. setting=" + setting + " address="
+                        + uri);
     }
 }

@@ -129,14 +129,13 @@ record RedisAddress(
     private static @Nullable String primary(BackendUri uri, String fragment, boolean sentinels) {
         String name = uri.parameters().getOrDefault("sentinelMasterId", BackendUri.decode(fragment));
         if (sentinels && name.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "A Sentinel address must name the monitored primary, as in"
-                            + " redis-sentinel://one,two,three/0#mymaster. address=" + uri);
+            throw new IllegalArgumentException("A Sentinel address must name the monitored primary, as in"
+                    + " redis-sentinel://one,two,three/0#mymaster. address=" + uri);
         }
         if (!sentinels && !name.isEmpty()) {
             throw new IllegalArgumentException(
-                    "Only a Sentinel address may name a primary; use redis-sentinel://. primary=" + name
-                            + " address=" + uri);
+                    "Only a Sentinel address may name a primary; use redis-sentinel://. primary=" + name + " address="
+                            + uri);
         }
         return sentinels ? name : null;
     }

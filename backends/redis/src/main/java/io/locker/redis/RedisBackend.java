@@ -120,7 +120,8 @@ final class RedisBackend implements StoreBackend {
             if (e.getCause() instanceof RedisErrorReplyException refusal) {
                 throw BackendUnavailableException.lasting(
                         "Redis rejected the WAIT command, which the address parameter 'wait' requires. detail="
-                                + refusal.said(), e);
+                                + refusal.said(),
+                        e);
             }
             throw e;
         }

@@ -12,16 +12,16 @@ import java.util.Set;
  *
  * <p>{@code redis://user:password@host:6379/0} is one server, {@code rediss://} the same with TLS. Several addresses
  * ({@code redis://one,two,three}) are tried in turn until one leads to the primary, which is also how to specify a
- * cluster. {@code redis-sentinel://one,two,three/0#NAME} asks Sentinels for the primary of that name, and {@code
- * rediss-sentinel://} does so with TLS. {@code valkey:} and {@code valkeys:} are aliases for {@code redis:} and {@code
- * rediss:}.
+ * cluster. {@code redis-sentinel://one,two,three/0#NAME} asks Sentinels for the primary of that name, and
+ * {@code rediss-sentinel://} does so with TLS. {@code valkey:} and {@code valkeys:} are aliases for {@code redis:} and
+ * {@code rediss:}.
  *
  * <p>Parameters: {@code prefix}, the prefix of all keys ({@code locker} by default); {@code keyPrefix}, text that
  * precedes the prefix, to match an ACL pattern; {@code passwordFile}, a file with the password; {@code wait}, how many
- * replicas must confirm a grant (0), and {@code waitTimeout}, how long to wait for them, in milliseconds; {@code
- * allowEviction=true}, to use a server that may evict keys; {@code ca}, a PEM file of the certificates to trust; {@code
- * cert} and {@code key}, the client's PEM files; {@code sentinelMasterId}, {@code sentinelUser}, {@code
- * sentinelPassword} and {@code sentinelPasswordFile}.
+ * replicas must confirm a grant (0), and {@code waitTimeout}, how long to wait for them, in milliseconds;
+ * {@code allowEviction=true}, to use a server that may evict keys; {@code ca}, a PEM file of the certificates to trust;
+ * {@code cert} and {@code key}, the client's PEM files; {@code sentinelMasterId}, {@code sentinelUser},
+ * {@code sentinelPassword} and {@code sentinelPasswordFile}.
  */
 public final class RedisBackendProvider implements BackendProvider {
 

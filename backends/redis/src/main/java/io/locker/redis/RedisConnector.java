@@ -146,8 +146,9 @@ final class RedisConnector implements AutoCloseable {
             }
         } catch (IllegalArgumentException e) {
             throw BackendUnavailableException.lasting(
-                    "The key store in javax.net.ssl.keyStore cannot be read. file="
-                            + ownKeys + " detail=" + e.getMessage(), e);
+                    "The key store in javax.net.ssl.keyStore cannot be read. file=" + ownKeys + " detail="
+                            + e.getMessage(),
+                    e);
         }
         return options.build();
     }

@@ -66,13 +66,12 @@ final class RedisErrors {
                 "OOM",
                 "Redis has reached maxmemory and refuses new locks; raise maxmemory or remove other keys.");
         refused(meanings, "MISCONF", "Redis cannot save its data and therefore refuses writes; check the Redis log.");
-        refused(
-                meanings,
-                "NOAUTH",
-                "Redis requires a password; add it to the address, as in redis://:PASSWORD@host.");
+        refused(meanings, "NOAUTH", "Redis requires a password; add it to the address, as in redis://:PASSWORD@host.");
         refused(meanings, "WRONGPASS", "Authentication with Redis failed; check the user name and password.");
         refused(meanings, "ERR DB index", "Redis has no database with this number; correct the path in the address.");
-        refused(meanings, "ERR AUTH <password> called without",
+        refused(
+                meanings,
+                "ERR AUTH <password> called without",
                 "Redis has no password configured; remove the password from the address.");
         refused(meanings, "DENIED", "Redis refuses connections from other machines (protected-mode).");
         refused(

@@ -218,8 +218,8 @@ final class RedisExaminer {
                     Check.WAKE_UPS,
                     "A published message did not reach its subscriber. detail=" + failure,
                     Guarantee.PROMPT_WAKE_UP,
-                    "Let this user publish and subscribe on " + keys.channels() +
-                            "*, and make sure that any proxy supports pub/sub.");
+                    "Let this user publish and subscribe on " + keys.channels()
+                            + "*, and make sure that any proxy supports pub/sub.");
         }
     }
 

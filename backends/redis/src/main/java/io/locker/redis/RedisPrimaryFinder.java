@@ -112,8 +112,8 @@ final class RedisPrimaryFinder {
                 return pointedTo(sentinel, text(address.get(0)), text(address.get(1)));
             }
             throw BackendUnavailableException.lasting(
-                    "The Sentinel does not monitor a primary with this name. sentinel="
-                            + sentinel + " primary=" + primary,
+                    "The Sentinel does not monitor a primary with this name. sentinel=" + sentinel + " primary="
+                            + primary,
                     null);
         } catch (BrokenConnectionException e) {
             throw RedisErrors.unreachable(e, sentinel);
@@ -154,7 +154,8 @@ final class RedisPrimaryFinder {
         }
         throw new BackendUnavailableException(
                 "The cluster nodes redirect to each other because they do not yet agree on the slot's owner. nodes="
-                        + seen, null);
+                        + seen,
+                null);
     }
 
     /** Only {@code INFO} reveals the eviction policy, so a client that allows eviction can do without it. */

@@ -259,9 +259,9 @@ final class RedisRecordStore {
     }
 
     private static LockException tooFew(boolean changed, FoundPrimary found) {
-        String message =
-                "Too few Redis replicas acknowledged the write in time; check the replicas and the address parameter 'wait'."
-                        + " address="
+        String message = "Too few Redis replicas acknowledged the write in time; check the replicas and the"
+                + " address parameter 'wait'."
+                + " address="
                 + found.server().node();
         return changed ? new OutcomeUnknownException(message, null) : new BackendUnavailableException(message, null);
     }

@@ -125,8 +125,8 @@ final class RedisWakeUps implements AutoCloseable {
         if (!time.await(deadline, subscriber.open) || subscriber.open.isCompletedExceptionally()) {
             subscribers.remove(session, subscriber);
             throw new BackendUnavailableException(
-                    "Could not subscribe to wake-ups from Redis. session="
-                            + session + " detail=" + subscriber.failure(),
+                    "Could not subscribe to wake-ups from Redis. session=" + session + " detail="
+                            + subscriber.failure(),
                     subscriber.failure());
         }
     }

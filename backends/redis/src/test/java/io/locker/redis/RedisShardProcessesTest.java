@@ -2,12 +2,10 @@ package io.locker.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.api.ShardGroup;
 import io.locker.testkit.Await;
-import io.locker.testkit.ChildJvm;
-import io.locker.testkit.Signals;
+import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +43,10 @@ final class RedisShardProcessesTest {
 
     private void startMember() {
         String name = "member-" + processes.size();
-        processes.add(TestProcess.java(List.of(), ShardMemberProcess.class, store.uri(), name).appendOutputTo(folder.resolve(name)).separateErrors().start());
+        processes.add(TestProcess.java(List.of(), ShardMemberProcess.class, store.uri(), name)
+                .appendOutputTo(folder.resolve(name))
+                .separateErrors()
+                .start());
     }
 
     @Test

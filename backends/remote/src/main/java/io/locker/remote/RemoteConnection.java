@@ -194,8 +194,8 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             }
         } catch (IllegalArgumentException e) {
             end(new BackendUnavailableException(
-                    "The Locker server sent a message that this version does not understand. address=" + node + " detail="
-                            + e.getMessage(),
+                    "The Locker server sent a message that this version does not understand. address=" + node
+                            + " detail=" + e.getMessage(),
                     e));
             return;
         }

@@ -28,8 +28,8 @@ final class RemoteExaminer {
                 examineMembers(health, checkup);
                 responding(health.nodes().stream().filter(node -> node.role() == Role.SERVES))
                         .forEach(leader -> checkup.version("Locker", cluster.version(leader), ""));
-                checkup.sound(Check.DURABILITY,
-                        "A lock server always syncs each write to disk on a majority of the nodes.");
+                checkup.sound(
+                        Check.DURABILITY, "A lock server always syncs each write to disk on a majority of the nodes.");
             }
         } catch (NotPermittedException e) {
             List.of(Check.VERSION, Check.DURABILITY, Check.REPLICATION)
@@ -80,8 +80,8 @@ final class RemoteExaminer {
         } else {
             checkup.sound(
                     Check.REPLICATION,
-                    "All members are serving or following the leader. members="
-                            + members + " failuresTolerated=" + (members - 1) / 2);
+                    "All members are serving or following the leader. members=" + members + " failuresTolerated="
+                            + (members - 1) / 2);
         }
     }
 }

@@ -60,7 +60,8 @@ final class CommonFieldCodec {
             case EXCLUSIVE -> LockMode.EXCLUSIVE;
             case UPDATE -> LockMode.UPDATE;
             case SHARED -> LockMode.SHARED;
-            case UNRECOGNIZED -> throw new IllegalArgumentException("This version of Locker does not support this lock mode.");
+            case UNRECOGNIZED ->
+                throw new IllegalArgumentException("This version of Locker does not support this lock mode.");
         };
     }
 

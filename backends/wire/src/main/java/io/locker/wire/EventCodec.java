@@ -81,7 +81,8 @@ final class EventCodec {
                 new Event.SessionEnded(
                         CommandDecoder.session(event.getSessionEnded().getSession()),
                         event.getSessionEnded().getExpired());
-            case KIND_NOT_SET -> throw new IllegalArgumentException("This version of Locker does not support this type of event.");
+            case KIND_NOT_SET ->
+                throw new IllegalArgumentException("This version of Locker does not support this type of event.");
         };
     }
 }

@@ -136,7 +136,8 @@ final class ReplyCodec {
             case DONE -> Reply.DONE;
             case UNKNOWN -> Reply.UNKNOWN;
             case DEADLOCK -> deadlock(reply.getDeadlock());
-            case KIND_NOT_SET -> throw new IllegalArgumentException("This version of Locker does not support this type of reply.");
+            case KIND_NOT_SET ->
+                throw new IllegalArgumentException("This version of Locker does not support this type of reply.");
         };
     }
 

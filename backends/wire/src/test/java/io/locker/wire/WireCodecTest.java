@@ -218,7 +218,9 @@ class WireCodecTest {
                     acquire(claim().setDemand(demand(3, 2, 2))),
                     "The number of permits must be between 1 and the limit.");
             refused(acquire(claim().setDemand(demand(1, -5, 2))), "A semaphore must have at least one permit.");
-            refused(acquire(claim().setDemand(demand(0, 0, 9))), "This version of Locker does not support this lock mode.");
+            refused(
+                    acquire(claim().setDemand(demand(0, 0, 9))),
+                    "This version of Locker does not support this lock mode.");
         }
 
         private Proto.Demand demand(int permits, int limit, int mode) {

@@ -88,7 +88,7 @@ record ZooKeeperAddress(
                     "The root must be a path outside /zookeeper, such as /apps/locker, with at most 8 segments; each"
                             + " segment must have 1 to 64 characters from [A-Za-z0-9_.-] and must not start with a"
                             + " dot. root="
-                    + root);
+                            + root);
         }
         return root;
     }

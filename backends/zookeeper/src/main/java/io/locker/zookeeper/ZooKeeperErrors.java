@@ -38,10 +38,10 @@ final class ZooKeeperErrors {
             case INVALIDACL -> "The client is not authenticated with ZooKeeper; provide credentials, or set acl=open.";
             case QUOTAEXCEEDED -> "The root has reached its quota in ZooKeeper; raise the quota.";
             case UNIMPLEMENTED ->
-                    "The ZooKeeper server does not support a required operation; Locker requires version 3.6 or later.";
+                "The ZooKeeper server does not support a required operation; Locker requires version 3.6 or later.";
             case EPHEMERALONLOCALSESSION ->
-                    "ZooKeeper cannot create ephemeral znodes in a local session; set"
-                            + " localSessionsUpgradingEnabled=true on the servers.";
+                "ZooKeeper cannot create ephemeral znodes in a local session; set"
+                        + " localSessionsUpgradingEnabled=true on the servers.";
             default -> null;
         };
         if (lasting != null) {
@@ -67,7 +67,7 @@ final class ZooKeeperErrors {
 
     static BackendUnavailableException foreignZnode(String path) {
         return BackendUnavailableException.lasting(
-                "A znode below the root was not created by Locker; delete it, or choose another root. path="
-                        + path, null);
+                "A znode below the root was not created by Locker; delete it, or choose another root. path=" + path,
+                null);
     }
 }

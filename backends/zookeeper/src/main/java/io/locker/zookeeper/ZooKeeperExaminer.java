@@ -44,7 +44,7 @@ final class ZooKeeperExaminer {
             checkup.sound(Check.CONNECTION, "A server accepts the login.");
             checkup.notChecked(
                     Check.DURABILITY,
-                            "ZooKeeper syncs writes to disk unless forceSync=no, which a client cannot detect.");
+                    "ZooKeeper syncs writes to disk unless forceSync=no, which a client cannot detect.");
             if (found.get(0) instanceof OpResult.ErrorResult) {
                 checkup.reportNotSetUp();
                 checkup.notChecked(Check.CLOCK, "The leader's clock cannot be read until Locker's znodes exist.");
@@ -75,8 +75,8 @@ final class ZooKeeperExaminer {
             reportDown(server, status.strip(), checkup);
         } else {
             List.of(Check.VERSION, Check.REPLICATION)
-                    .forEach(check -> checkup.notChecked(check,
-                            "The server did not return its status for the srvr command. server=" + server));
+                    .forEach(check -> checkup.notChecked(
+                            check, "The server did not return its status for the srvr command. server=" + server));
         }
     }
 

@@ -1,13 +1,11 @@
 package io.locker.benchmarks.lab;
 
-import io.locker.testkit.TestProcess;
-import java.time.Duration;
 import io.locker.testkit.ChildJvm;
+import io.locker.testkit.TestProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,7 +31,8 @@ public final class JavaProcess implements AutoCloseable {
         command.addAll(options);
         command.add(main.getName());
         command.addAll(args);
-        return new JavaProcess(TestProcess.command(command).pipeOutput().inheritErrors().start());
+        return new JavaProcess(
+                TestProcess.command(command).pipeOutput().inheritErrors().start());
     }
 
     /** Returns the program that runs this process. */
@@ -57,10 +56,10 @@ public final class JavaProcess implements AutoCloseable {
     /** Says a line to the process. */
     public void tell(String line) throws IOException {
         try {
- process.type(line + '\n');
- } catch (UncheckedIOException e) {
- throw new IOException("The process no longer reads its input. pid=" + process.pid(), e);
- }
+            process.type(line + '\n');
+        } catch (UncheckedIOException e) {
+            throw new IOException("The process no longer reads its input. pid=" + process.pid(), e);
+        }
     }
 
     /** Waits for the next line that the process says. */

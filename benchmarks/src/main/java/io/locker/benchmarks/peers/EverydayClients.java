@@ -157,8 +157,7 @@ final class EverydayClients implements AutoCloseable {
             return answers;
         } catch (IOException e) {
             throw answered.isDone()
-                    ? new IOException(
-                            "The clients did not respond in time; increase --patience. command=" + command, e)
+                    ? new IOException("The clients did not respond in time; increase --patience. command=" + command, e)
                     : e;
         } finally {
             answered.complete(true);

@@ -76,9 +76,8 @@ public final class LibrariesTrial implements Trial {
         }
         if (!List.of(EVERYDAY).containsAll(parts)
                 && peers.stream().anyMatch(peer -> peer.store().isService())) {
-            throw new IllegalArgumentException(
-                    "Only the everyday part supports etcd, ZooKeeper and the Locker server."
-                            + " See also the server benchmark. parts=" + parts + " peers=" + wanted);
+            throw new IllegalArgumentException("Only the everyday part supports etcd, ZooKeeper and the Locker server."
+                    + " See also the server benchmark. parts=" + parts + " peers=" + wanted);
         }
     }
 

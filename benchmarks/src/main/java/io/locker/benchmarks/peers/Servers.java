@@ -1,9 +1,9 @@
 package io.locker.benchmarks.peers;
 
-import io.locker.testkit.TestProcess;
 import io.locker.benchmarks.cluster.ComparedService;
 import io.locker.benchmarks.lab.Settings;
 import io.locker.benchmarks.peers.ComparedLibrary.Store;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.MariaDbLaunchConfig;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.RedisLaunchConfig;
@@ -20,7 +20,6 @@ import java.sql.Statement;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** The servers that all contestants share: given by address, or started for this run on the loopback address. */

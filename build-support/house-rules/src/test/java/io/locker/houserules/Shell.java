@@ -1,14 +1,10 @@
 package io.locker.houserules;
 
 import io.locker.testkit.TestProcess;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** Runs commands in one directory and with one environment. */
 final class Shell {
@@ -22,8 +18,10 @@ final class Shell {
     }
 
     TestProcess.Result run(Duration atMost, List<String> command) {
- return TestProcess.command(command).directory(directory)
- .environment("LOCKER_SERVER_WARM_UP", "false") // it would only cost the build time
- .environment(variables -> variables.putAll(environment)).run(atMost);
- }
+        return TestProcess.command(command)
+                .directory(directory)
+                .environment("LOCKER_SERVER_WARM_UP", "false") // it would only cost the build time
+                .environment(variables -> variables.putAll(environment))
+                .run(atMost);
+    }
 }

@@ -1,9 +1,9 @@
 package io.locker.houserules;
 
-import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.LiteralTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.PrimitiveTypeTree;
 import com.sun.source.tree.SynchronizedTree;
 import com.sun.source.tree.Tree;
@@ -56,7 +56,8 @@ final class SourceRules {
                 .filter(file -> !file.endsWith("io/locker/testkit/TestProcess.java"))
                 .toList();
         return JavaSource.scan(repository, files, (source, tree, found) -> {
-            if (tree instanceof NewClassTree created && created.getIdentifier().toString().endsWith("ProcessBuilder")) {
+            if (tree instanceof NewClassTree created
+                    && created.getIdentifier().toString().endsWith("ProcessBuilder")) {
                 found.add("creates a ProcessBuilder; use TestProcess");
             }
         });

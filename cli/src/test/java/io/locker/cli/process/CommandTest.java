@@ -1,14 +1,11 @@
 package io.locker.cli.process;
 
-import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,14 +84,19 @@ abstract class CommandTest {
      * @param in its input
      */
     TestProcess start(List<String> command, Map<String, String> environment, Redirect in) {
-        TestProcess running = TestProcess.command(command).directory(directory).input(in).appendOutputTo(file("out" + started.size())).appendErrorsTo(file("err" + started.size()))
- .environment(variables -> variables.keySet().removeIf(name -> name.startsWith("LOCKER_")))
- .environment("LOCKER_AT", at())
- .environment("XDG_CACHE_HOME", Installation.shared().cache().toString())
- .environment(variables -> environment.forEach((name, value) -> variables.compute(name, (key, old) -> value.isEmpty() ? null : value)))
- .start();
- started.add(running);
- return running;
+        TestProcess running = TestProcess.command(command)
+                .directory(directory)
+                .input(in)
+                .appendOutputTo(file("out" + started.size()))
+                .appendErrorsTo(file("err" + started.size()))
+                .environment(variables -> variables.keySet().removeIf(name -> name.startsWith("LOCKER_")))
+                .environment("LOCKER_AT", at())
+                .environment("XDG_CACHE_HOME", Installation.shared().cache().toString())
+                .environment(variables -> environment.forEach(
+                        (name, value) -> variables.compute(name, (key, old) -> value.isEmpty() ? null : value)))
+                .start();
+        started.add(running);
+        return running;
     }
 
     /** Waits until a command has its place in the queue of a lock. The line that says so comes before. */
@@ -110,7 +112,10 @@ abstract class CommandTest {
 
     /** Waits for the idle {@code cat} beside the command. Before it runs, a signal to all reaches the command twice. */
     static TestProcess awaitWitness(TestProcess run) {
-        Await.until("the witness", () -> run.descendants().stream().anyMatch(one -> one.info().command().orElse("").endsWith("/cat")));
+        Await.until(
+                "the witness",
+                () -> run.descendants().stream()
+                        .anyMatch(one -> one.info().command().orElse("").endsWith("/cat")));
         return run;
     }
 

@@ -2,9 +2,9 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.Signals;
+import io.locker.testkit.TestProcess;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
@@ -27,7 +27,8 @@ final class GroupSignalTest extends CommandTest {
         words.addAll(Installation.shared().command());
         words.addAll(List.of("run", "a", "--"));
         words.addAll(List.of(command));
-        return awaitWitness(start(words, Map.of(), Redirect.from(new File("/dev/null"))).awaitOut("held"));
+        return awaitWitness(
+                start(words, Map.of(), Redirect.from(new File("/dev/null"))).awaitOut("held"));
     }
 
     private static long times(TestProcess run, String word) {

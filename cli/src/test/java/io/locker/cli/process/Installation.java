@@ -6,13 +6,11 @@ import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -115,7 +113,10 @@ final class Installation {
 
     /** Takes much longer than any other start, so it is not left to the first test. */
     private void fillCache() {
-        TestProcess.command(directory.resolve("locker").toString(), "--version").environment("XDG_CACHE_HOME", cache().toString()).run().requireSuccess();
+        TestProcess.command(directory.resolve("locker").toString(), "--version")
+                .environment("XDG_CACHE_HOME", cache().toString())
+                .run()
+                .requireSuccess();
     }
 
     /**

@@ -26,7 +26,8 @@ final class RemoteCommandTest extends CommandTest {
             TestProcess locker = locker(words.toArray(String[]::new));
 
             assertThat(locker.exitCode(FILLS_CACHE)).isEqualTo(69);
-            assertThat(locker.err()).startsWith("locker: The Locker server cannot be reached. address=127.0.0.1:" + port);
+            assertThat(locker.err())
+                    .startsWith("locker: The Locker server cannot be reached. address=127.0.0.1:" + port);
             assertThat(locker.err().lines()).hasSize(1);
         }
     }

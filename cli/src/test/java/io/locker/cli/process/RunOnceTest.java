@@ -2,8 +2,8 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import java.time.Duration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;

@@ -2,9 +2,8 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.cli.support.ExitCode;
-import java.nio.charset.StandardCharsets;
+import io.locker.testkit.TestProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,12 +33,12 @@ final class TypoTest {
         List<String> command = new ArrayList<>(Installation.shared().command());
         command.addAll(List.of(line.split(" ")));
         // Without a home the launcher fills no cache for the kind of these addresses.
- TestProcess.Result result = TestProcess.command(command).environment(variables -> variables.keySet().removeAll(Set.of("HOME", "XDG_CACHE_HOME", "JAVA_TOOL_OPTIONS"))).run();
+        TestProcess.Result result = TestProcess.command(command)
+                .environment(variables ->
+                        variables.keySet().removeAll(Set.of("HOME", "XDG_CACHE_HOME", "JAVA_TOOL_OPTIONS")))
+                .run();
 
- assertThat(result.output())
-                .contains(expected)
-                .doesNotContain("secret")
-                .hasLineCount(1);
+        assertThat(result.output()).contains(expected).doesNotContain("secret").hasLineCount(1);
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
     }
 }

@@ -2,9 +2,9 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.cli.support.ExitCode;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

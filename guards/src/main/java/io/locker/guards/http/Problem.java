@@ -16,8 +16,8 @@ record Problem(int status, String title, Map<String, String> headers, Map<String
     private static final String RETRY_AFTER = "Retry-After";
 
     static Problem stale(StaleTokenException refused) {
-        Map<String, String> members = members(
-                "A later holder of the lock has accessed the resource, and nothing was changed.");
+        Map<String, String> members =
+                members("A later holder of the lock has accessed the resource, and nothing was changed.");
         members.put("resource", refused.resource());
         members.put("offered", refused.offered().toString());
         members.put("seen", refused.seen().toString());

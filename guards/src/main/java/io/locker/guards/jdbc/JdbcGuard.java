@@ -120,8 +120,8 @@ public final class JdbcGuard {
      * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed, and the caller must
      *     roll back
      * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
-     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
-     *     Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see
+     *     {@link Offer#of(String, Hold)}
      * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
      */
     public void check(Connection connection, String resource, Hold hold) throws SQLException {
@@ -170,19 +170,19 @@ public final class JdbcGuard {
      *
      * <p>The token is checked before the first statement of each transaction, so that it reads no data that could still
      * change, and again just before the commit, regardless of what the statements in between did. A failed check rolls
-     * the transaction back. Outside a transaction, in auto-commit mode, every statement is refused with an {@link
-     * SQLException}.
+     * the transaction back. Outside a transaction, in auto-commit mode, every statement is refused with an
+     * {@link SQLException}.
      *
-     * <p>The guard cannot detect a transaction that ends without {@link Connection#commit()}, for example by a {@code
-     * COMMIT} statement, nor any use of an unwrapped connection. {@link PostgresTrigger} cannot be bypassed in those
-     * ways.
+     * <p>The guard cannot detect a transaction that ends without {@link Connection#commit()}, for example by a
+     * {@code COMMIT} statement, nor any use of an unwrapped connection. {@link PostgresTrigger} cannot be bypassed in
+     * those ways.
      *
      * @param connections the source of connections; any number may be open at a time
      * @param resource the name of the resource to change; usually the name of the lock
      * @param hold the hold for which the connections are used; must not be shared
      * @return a view for this hold alone; it is cheap, need not be closed, and may be used by any thread
-     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
-     *     Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see
+     *     {@link Offer#of(String, Hold)}
      */
     public DataSource guard(DataSource connections, String resource, Hold hold) {
         return new GuardedDataSource(connections, this, Offer.of(resource, hold));
@@ -196,8 +196,8 @@ public final class JdbcGuard {
      * @param resource the name of the resource to change; usually the name of the lock
      * @param hold the hold for which the connection is used; must not be shared
      * @return the guarded view of the connection
-     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
-     *     Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see
+     *     {@link Offer#of(String, Hold)}
      */
     public Connection guard(Connection connection, String resource, Hold hold) {
         return GuardedConnection.of(connection, this, Offer.of(resource, hold));

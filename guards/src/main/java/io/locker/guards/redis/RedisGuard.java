@@ -44,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  * <h2>Threads and failures</h2>
  *
  * <p>Instances are immutable, and thread-safe if the client is. The client's exceptions are propagated. If no response
- * arrived, the command may have run; the guard accepts a retry under the same hold. Like any Redis script, a
- * command that fails halfway keeps the changes that it has already made.
+ * arrived, the command may have run; the guard accepts a retry under the same hold. Like any Redis script, a command
+ * that fails halfway keeps the changes that it has already made.
  *
  * <p>The client must not send a script again by itself, as Lettuce does after a lost connection unless
  * {@code autoReconnect} is off. The command could then run twice, or be reported as refused although it ran.
@@ -115,8 +115,8 @@ public final class RedisGuard {
      * @param command the command to run
      * @return the result of the command, as the client returns it; null if the result is nil
      * @throws StaleTokenException if a later holder has accessed the resource; nothing was changed
-     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
-     *     Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see
+     *     {@link Offer#of(String, Hold)}
      */
     public @Nullable Object run(String resource, Hold hold, RedisCommand command) {
         return run(Offer.of(resource, hold), command);
@@ -140,8 +140,8 @@ public final class RedisGuard {
      * @param resource the name of the resource to read or change
      * @param hold the hold of the lock; must not be shared
      * @throws StaleTokenException if a later holder has accessed the resource
-     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see {@link
-     *     Offer#of(String, Hold)}
+     * @throws IllegalArgumentException if the resource name is invalid or the hold is shared; see
+     *     {@link Offer#of(String, Hold)}
      */
     public void show(String resource, Hold hold) {
         Object unused = run(Offer.of(resource, hold), NOTHING);

@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.testkit.TestProcess;
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.testkit.Await;
-import io.locker.testkit.ChildJvm;
 import io.locker.testkit.DetectsKnownFault;
+import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,7 +69,16 @@ class FileCrowdsTest {
     }
 
     private void hammer(String kind, int seed, int rounds) {
-        processes.add(TestProcess.java(List.of("-Xmx64m"), FileHammer.class, kind, directory.toString(), Integer.toString(seed), Integer.toString(rounds)).pipeOutput().inheritErrors().start());
+        processes.add(TestProcess.java(
+                        List.of("-Xmx64m"),
+                        FileHammer.class,
+                        kind,
+                        directory.toString(),
+                        Integer.toString(seed),
+                        Integer.toString(rounds))
+                .pipeOutput()
+                .inheritErrors()
+                .start());
     }
 
     /** Lets processes begin together. */

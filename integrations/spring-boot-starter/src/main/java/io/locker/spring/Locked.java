@@ -22,8 +22,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  *       lock is held until that completes. A {@code Mono} or {@code Flux} takes it for each subscription, without
  *       blocking.
  *   <li>If the hold is lost, the call ends with a {@link LockLostException}. A future or a subscription is cancelled; a
- *       thread is interrupted only with {@link #interruptOnLoss()}; other long-running work should call {@link
- *       Hold#check()}.
+ *       thread is interrupted only with {@link #interruptOnLoss()}; other long-running work should call
+ *       {@link Hold#check()}.
  *   <li>A parameter of type {@link Hold} or {@link FencingToken} receives this call's hold or token, whatever the
  *       caller passes.
  *   <li>A thread that holds the lock through this annotation re-enters under the same hold. A subscription does not.

@@ -96,7 +96,8 @@ final class LockedMethod {
         require(
                 !locked.guard() || (!reactive && TransactionGuard.AVAILABLE),
                 "A guard needs a JPA or JDBC transaction on the calling thread.");
-        require(!locked.interruptOnLoss() || !reactive,
+        require(
+                !locked.interruptOnLoss() || !reactive,
                 "interruptOnLoss must not be set for a Mono or Flux, which is cancelled when the lock is lost.");
     }
 

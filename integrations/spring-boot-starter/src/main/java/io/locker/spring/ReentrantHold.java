@@ -45,8 +45,8 @@ final class ReentrantHold {
         }
         if (!isSemaphore() && hold.mode() != mode && hold.mode() != LockMode.EXCLUSIVE && mode != LockMode.SHARED) {
             throw new IllegalStateException(
-                    "The thread already holds the lock in a weaker mode, so waiting would deadlock. name="
-                    + hold.name() + " held=" + hold.mode() + " wanted=" + mode);
+                    "The thread already holds the lock in a weaker mode, so waiting would deadlock. name=" + hold.name()
+                            + " held=" + hold.mode() + " wanted=" + mode);
         }
         if ((isSemaphore() || hold.mode() != LockMode.SHARED)
                 && !futures.stream().allMatch(Future::isDone)) {

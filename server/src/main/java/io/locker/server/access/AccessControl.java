@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An authenticator that identifies users and enforces the access rules. A user who is removed from the files
- * loses access at once, even on open connections.
+ * An authenticator that identifies users and enforces the access rules. A user who is removed from the files loses
+ * access at once, even on open connections.
  */
 public final class AccessControl implements ClientAuthenticator, AutoCloseable {
     private final ConnectionAcceptor server;

@@ -46,15 +46,17 @@ final class CommandAuthorizer {
     void require(Permission verb, String lock) throws Denied {
         if (!rights.may(verb, lock)) {
             throw new Denied(
-                    verb, lock, "The user does not have the required permission. user=" + user + " verb="
-                            + verb + " lock=\"" + lock + "\"");
+                    verb,
+                    lock,
+                    "The user does not have the required permission. user=" + user + " verb=" + verb + " lock=\"" + lock
+                            + "\"");
         }
     }
 
     private void requireSomewhere(Permission verb) throws Denied {
         if (!rights.mayAnywhere(verb)) {
-            throw new Denied(verb, "", "The user does not have the required permission. user=" + user + " verb="
-                    + verb);
+            throw new Denied(
+                    verb, "", "The user does not have the required permission. user=" + user + " verb=" + verb);
         }
     }
 

@@ -45,8 +45,8 @@ public final class ConfigLineReader {
     }
 
     /**
-     * Returns whether a character counts as white space. Unlike {@link Character#isWhitespace(int)}, this
-     * includes no-break spaces.
+     * Returns whether a character counts as white space. Unlike {@link Character#isWhitespace(int)}, this includes
+     * no-break spaces.
      *
      * @param character a code point
      * @return true for white space of any kind

@@ -96,9 +96,8 @@ final class Settings {
             Setting setting = Setting.of(line.key()).orElseThrow(() -> unknown(line.key(), line.where()));
             Found earlier = there.put(setting, new Found(line.text(), line.where()));
             if (earlier != null && !earlier.text().equals(line.text())) {
-                warnings.add(
-                        "The setting appears twice in the configuration file; the later value is used. setting="
-                                + line.key()
+                warnings.add("The setting appears twice in the configuration file; the later value is used. setting="
+                        + line.key()
                         + " first=\"" + earlier.where() + "\" second=\"" + line.where() + '"');
             }
         }
@@ -170,8 +169,8 @@ final class Settings {
                 .filter(read -> read.compareTo(min) >= 0 && read.compareTo(max) <= 0)
                 .orElseThrow(() -> refuse(
                         setting,
-                        "The value must be a duration from " + DurationText.of(min) + " to "
-                                + DurationText.of(max) + "."));
+                        "The value must be a duration from " + DurationText.of(min) + " to " + DurationText.of(max)
+                                + "."));
     }
 
     /** Returns a file or directory from the root on. */

@@ -83,9 +83,8 @@ public final class GroupCache implements AutoCloseable {
         try {
             accept(directory.members(source.groups()));
         } catch (IOException | RuntimeException e) {
-            report(
-                    "The group directory cannot be read; its last response is used until that response expires. detail="
-                            + e);
+            report("The group directory cannot be read; its last response is used until that response expires. detail="
+                    + e);
         } finally {
             firstLookUp.complete(true);
             nextLookUp = later(time.nanos() + source.refresh().toNanos(), this::refresh);
@@ -100,8 +99,11 @@ public final class GroupCache implements AutoCloseable {
         expiry = later(fresh.expiresAt(), this::expire);
         Set<String> missing = new TreeSet<>(source.groups());
         missing.removeAll(members.keySet());
-        report(missing.isEmpty() ? "" : "The group directory must contain exactly one group with each of these names."
-                + " groups=" + missing);
+        report(
+                missing.isEmpty()
+                        ? ""
+                        : "The group directory must contain exactly one group with each of these names." + " groups="
+                                + missing);
         onChange.run();
     }
 

@@ -187,8 +187,10 @@ final class Exchange {
             fail(stoppedServing(moved));
         } else if (url.isPresent()) {
             Problem problem = Problem.of(
-                            307, "elsewhere", "Another node is the leader; send the request there. leader="
-                                    + url.get(), true)
+                            307,
+                            "elsewhere",
+                            "Another node is the leader; send the request there. leader=" + url.get(),
+                            true)
                     .with("leader", url.get());
             answer(problem.response().with("Location", url.get() + uri));
         } else if (mayHaveChanged) {

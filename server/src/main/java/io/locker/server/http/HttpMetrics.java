@@ -44,7 +44,10 @@ final class HttpMetrics {
                 "1 unless the node has stopped after a failure",
                 status.failure().isEmpty() ? 1 : 0);
         out.gauge("locker_serves", "1 if this node serves clients", status.serves() ? 1 : 0);
-        out.gauge("locker_raft_leader", "1 if this node is the leader", status.log().leads() ? 1 : 0);
+        out.gauge(
+                "locker_raft_leader",
+                "1 if this node is the leader",
+                status.log().leads() ? 1 : 0);
         out.gauge(
                 "locker_raft_term",
                 "the latest Raft term that this node has seen",
@@ -53,7 +56,8 @@ final class HttpMetrics {
                 "locker_raft_applied_index",
                 "the index of the last applied entry",
                 status.log().applied());
-        out.gauge("locker_raft_members", "cluster members", status.log().members().size());
+        out.gauge(
+                "locker_raft_members", "cluster members", status.log().members().size());
         out.gauge("locker_sessions", "open sessions", table.sessions());
         out.gauge("locker_locks", "locks that have a holder, a waiter or a value", table.locks());
         out.gauge("locker_lines", "client connections to the engine", table.lines());

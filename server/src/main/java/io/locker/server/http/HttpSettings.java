@@ -22,8 +22,8 @@ public record HttpSettings(
     /**
      * The settings that a follower uses to forward requests to the leader.
      *
-     * @param urls the URL of each node's HTTP endpoint, such as {@code http://db-1:7421}, by the node's name;
-     *     null where that is not known
+     * @param urls the URL of each node's HTTP endpoint, such as {@code http://db-1:7421}, by the node's name; null
+     *     where that is not known
      * @param tls the certificates with which nodes authenticate each other. Without them, a TLS endpoint redirects
      *     instead
      */

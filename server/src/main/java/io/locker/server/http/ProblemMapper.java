@@ -1,6 +1,5 @@
 package io.locker.server.http;
 
-import io.locker.statemachine.RefusalMessages;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DeadlockException;
 import io.locker.api.LimitReachedException;
@@ -11,6 +10,7 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.server.http.request.Problem;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.LockView;
+import io.locker.statemachine.RefusalMessages;
 import io.locker.statemachine.Reply;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,8 @@ final class ProblemMapper {
             return Problem.of(
                     409,
                     "deadlock",
-                    "Waiting for the lock would cause a deadlock. steps=" + deadlock.cycle().size(),
+                    "Waiting for the lock would cause a deadlock. steps="
+                            + deadlock.cycle().size(),
                     false);
         }
         return notHeld();

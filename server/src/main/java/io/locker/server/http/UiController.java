@@ -110,8 +110,8 @@ final class UiController implements AutoCloseable {
                             if (status.serves() || status.leader().isEmpty()) {
                                 answerOnWorker(exchange, () -> api.answer(request, viewer));
                             } else {
-                                exchange.fail(new EngineUnavailableException(
-                                        "Another node is the leader.", status.leader()));
+                                exchange.fail(
+                                        new EngineUnavailableException("Another node is the leader.", status.leader()));
                             }
                         }),
                         exchange.loop());

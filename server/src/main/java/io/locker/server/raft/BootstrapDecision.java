@@ -115,9 +115,8 @@ final class BootstrapDecision {
         if (!seen.isEmpty() && seen.equals(before)) {
             return Optional.of(new Role(self.founder(seen), ""));
         }
-        waitsFor = seen.isEmpty()
-                ? reason(round, present)
-                : "No node has data yet; querying the nodes again to confirm.";
+        waitsFor =
+                seen.isEmpty() ? reason(round, present) : "No node has data yet; querying the nodes again to confirm.";
         return Optional.empty();
     }
 

@@ -151,8 +151,10 @@ final class ClusterJoin implements AutoCloseable {
         times = waitsFor.equals(reason) ? times + 1 : 1;
         waitsFor = reason;
         if (times == enough) {
-            LOG.log(System.Logger.Level.WARNING, "This node is waiting to join the cluster, and neither votes nor"
-                    + " serves clients. why=\"" + reason + '"');
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "This node is waiting to join the cluster, and neither votes nor" + " serves clients. why=\""
+                            + reason + '"');
         }
     }
 

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A replicated log based on SOFAJRaft, which runs Raft over TCP and forces every entry and vote to disk before it takes
- * effect. A node with an empty data directory joins only once it is sure that it has lost no data; see {@link
- * BootstrapDecision}.
+ * effect. A node with an empty data directory joins only once it is sure that it has lost no data; see
+ * {@link BootstrapDecision}.
  */
 public final class RaftReplicatedLog implements ReplicatedLog {
     private static final int CONFIRM_SECONDS = 2;

@@ -128,7 +128,8 @@ final class RaftStateMachine extends StateMachineAdapter {
         tell(() -> machine.leaderChanged(Optional.empty()));
         LOG.log(
                 Level.INFO,
-                "This node has stopped following the leader. leader=" + context.getLeaderId().getEndpoint());
+                "This node has stopped following the leader. leader="
+                        + context.getLeaderId().getEndpoint());
     }
 
     private void tell(Runnable what) {

@@ -49,8 +49,7 @@ final class SnapshotBootstrap {
             }
         } catch (IOException e) {
             throw new LogException(
-                    "The node's data cannot be written. directory=" + settings.directory() + " why=\"" + e + "\"",
-                    e);
+                    "The node's data cannot be written. directory=" + settings.directory() + " why=\"" + e + "\"", e);
         } finally {
             directory.close();
         }

@@ -3,10 +3,7 @@ package io.locker.server.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.Await;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +73,8 @@ final class OutOfMemoryExitTest {
     @ParameterizedTest
     @EnumSource
     void theProcessEndsAtOnceAndSaysWhy(Refused refused) throws Exception {
-        TestProcess.Result result = TestProcess.java(List.of("-Xmx32m"), Program.class, refused.name()).run();
+        TestProcess.Result result = TestProcess.java(List.of("-Xmx32m"), Program.class, refused.name())
+                .run();
 
         assertThat(result.exitCode()).as(result.output()).isEqualTo(OutOfMemoryExit.NO_MEMORY);
         assertThat(result.output()).contains("locker server: The node is out of memory and is exiting");

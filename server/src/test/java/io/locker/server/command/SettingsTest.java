@@ -93,8 +93,7 @@ final class SettingsTest {
                 "--join=maybe|The value must be true or false.",
                 "--nodes a,b|The list must include this node. node=127.0.0.1:7422/7420/7421",
                 "--host a --nodes a,a|The list must not name a node twice.",
-                "--host a --nodes a,b:x|A node address must have the form host:peer/grpc/http."
-                        + " address=b:x port=x",
+                "--host a --nodes a,b:x|A node address must have the form host:peer/grpc/http." + " address=b:x port=x",
                 "--host a --nodes a,b,c,d,e,f,g,h|A cluster must have at most 7 nodes.",
                 "--config /nowhere/x|The configuration file cannot be read. file=/nowhere/x",
                 "--election-timeout-ms 1|The value must be a duration from 100 ms to 1 min.",

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.LdapLaunchConfig;
 import io.locker.testkit.server.Programs;
 import io.locker.testkit.server.TestCertificate;
@@ -74,7 +74,9 @@ class LdapGroupDirectoryTest {
         // The GnuTLS in slapd does not read the form in which Java writes a key.
         String key = own.key() + "." + scheme;
         String openssl = Programs.need("openssl", "openssl").toString();
-        TestProcess.command(openssl, "ec", "-in", own.key().toString(), "-out", key).run().requireSuccess();
+        TestProcess.command(openssl, "ec", "-in", own.key().toString(), "-out", key)
+                .run()
+                .requireSuccess();
         String settings = "security tls=1\nTLSCertificateFile " + own.certificate() + "\nTLSCertificateKeyFile " + key
                 + "\naccess to * by users read by anonymous auth";
         return TestServers.own(new LdapLaunchConfig(settings, ENTRIES, scheme));

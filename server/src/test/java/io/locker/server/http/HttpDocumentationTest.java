@@ -3,11 +3,9 @@ package io.locker.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.Await;
 import io.locker.testkit.server.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

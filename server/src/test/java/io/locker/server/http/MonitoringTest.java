@@ -2,16 +2,14 @@ package io.locker.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.Programs;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,10 +61,10 @@ final class MonitoringTest {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(0, Programs.need("promtool", "promtool").toString());
         try (TestProcess process = TestProcess.command(command).start()) {
- process.type(input);
- process.closeInput();
- assertThat(process.exitCode()).as(process.out()).isZero();
- }
+            process.type(input);
+            process.closeInput();
+            assertThat(process.exitCode()).as(process.out()).isZero();
+        }
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.locker.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
@@ -14,11 +13,11 @@ import io.locker.server.process.ScriptProcess;
 import io.locker.server.remote.TestCluster;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess;
 import io.locker.testkit.server.FaultProxy;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -157,9 +156,12 @@ class NodeJsClientTest {
     @Test
     void theExampleInTheDocumentsRuns() throws Exception {
         Files.copy(EXAMPLES.resolve("job.mjs"), scripts.resolve("job.mjs"));
-        String output = TestProcess.command(node, "job.mjs", "127.0.0.1:" + cluster.port(0)).directory(scripts).run().requireSuccess();
+        String output = TestProcess.command(node, "job.mjs", "127.0.0.1:" + cluster.port(0))
+                .directory(scripts)
+                .run()
+                .requireSuccess();
 
- assertThat(output).matches("first with token (\\d+)\nsecond with token \\1\nthird with token \\1\n");
+        assertThat(output).matches("first with token (\\d+)\nsecond with token \\1\nthird with token \\1\n");
         awaitLeftovers();
     }
 

@@ -3,7 +3,6 @@ package io.locker.server.process;
 import static io.locker.api.AcquireOptions.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
@@ -12,6 +11,7 @@ import io.locker.server.NodeAddress;
 import io.locker.server.OneAtATime;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.io.IOException;
@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -65,7 +64,7 @@ final class FullDiskTest {
     }
 
     private static boolean run(String... command) {
- return TestProcess.command(command).run().exitCode() == 0;
+        return TestProcess.command(command).run().exitCode() == 0;
     }
 
     /** Leaves this much of the disk. */

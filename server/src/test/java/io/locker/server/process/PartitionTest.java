@@ -2,15 +2,12 @@ package io.locker.server.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.server.NodeAddress;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.TestServer;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,10 @@
 package io.locker.server.process;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.Await;
-import io.locker.testkit.Signals;
 import io.locker.testkit.server.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

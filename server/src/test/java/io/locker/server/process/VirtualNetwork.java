@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.Programs;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
@@ -107,7 +104,7 @@ final class VirtualNetwork implements AutoCloseable {
 
     private static void run(List<String> command) {
         TestProcess.Result result = TestProcess.command(command).run();
- assertThat(result.exitCode()).as(command + " " + result.output()).isZero();
+        assertThat(result.exitCode()).as(command + " " + result.output()).isZero();
     }
 
     @Override

@@ -3,12 +3,8 @@ package io.locker.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import java.util.List;
-import io.locker.testkit.Await;
-import io.locker.testkit.ChildJvm;
-import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,7 +25,9 @@ final class RocksLibraryTest {
 
     @Test
     void aCrashLeavesNoTemporaryFile(@TempDir Path temporary) throws Exception {
-        TestProcess.java(List.of("-Djava.io.tmpdir=" + temporary), Crash.class).run().requireSuccess();
+        TestProcess.java(List.of("-Djava.io.tmpdir=" + temporary), Crash.class)
+                .run()
+                .requireSuccess();
 
         assertThat(temporary).isEmptyDirectory();
     }

@@ -2,15 +2,12 @@ package io.locker.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
-import java.util.List;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import io.locker.testkit.Await;
-import io.locker.testkit.ChildJvm;
-import java.nio.file.Files;
+import io.locker.testkit.TestProcess;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,8 +47,9 @@ final class RocksSettingsTest {
 
     @Test
     void aSecondThreadWaitsUntilTheSettingsAreApplied(@TempDir Path temporary) throws Exception {
-        TestProcess.Result result = TestProcess.java(List.of("-Djava.io.tmpdir=" + temporary), TwoThreads.class).run();
+        TestProcess.Result result = TestProcess.java(List.of("-Djava.io.tmpdir=" + temporary), TwoThreads.class)
+                .run();
 
- assertThat(result.exitCode()).as(result.output()).isZero();
+        assertThat(result.exitCode()).as(result.output()).isZero();
     }
 }

@@ -30,7 +30,7 @@ public final class FairShare {
                 violations.add(
                         "A caller received too small a share of the holds. who=" + name + " holds=" + count + " even="
                                 + even
-                        + " leastPart=" + leastPart);
+                                + " leastPart=" + leastPart);
             }
         });
         return violations;

@@ -33,9 +33,8 @@ public record ObservedHold(String who, LockMode mode, int permits, long token, T
          */
         public Times {
             if (asked > queued || queued > granted || granted > released) {
-                throw new IllegalArgumentException(
-                        "The timestamps of a hold must be in order. asked=" + asked + " queued="
-                        + queued + " granted=" + granted + " released=" + released);
+                throw new IllegalArgumentException("The timestamps of a hold must be in order. asked=" + asked
+                        + " queued=" + queued + " granted=" + granted + " released=" + released);
             }
         }
     }

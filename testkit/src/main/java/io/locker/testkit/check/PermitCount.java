@@ -27,9 +27,8 @@ public final class PermitCount {
             standing.add(hold);
             int out = standing.stream().mapToInt(ObservedHold::permits).sum();
             if (out > limit) {
-                violations.add(
-                        "The number of permits held exceeded the limit. out=" + out + " limit=" + limit + " last=["
-                        + hold.encode() + "]");
+                violations.add("The number of permits held exceeded the limit. out=" + out + " limit=" + limit
+                        + " last=[" + hold.encode() + "]");
             }
         }
         return violations;

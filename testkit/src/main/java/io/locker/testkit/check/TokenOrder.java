@@ -100,9 +100,8 @@ public final class TokenOrder {
         List<String> violations = new ArrayList<>();
         for (int i = 1; i < tokens.size(); i++) {
             if (tokens.get(i) <= tokens.get(i - 1)) {
-                violations.add(
-                        "A grant's token is not greater than that of an earlier grant. place=" + i + " earlier="
-                                + tokens.get(i - 1)
+                violations.add("A grant's token is not greater than that of an earlier grant. place=" + i + " earlier="
+                        + tokens.get(i - 1)
                         + " later=" + tokens.get(i));
             }
         }

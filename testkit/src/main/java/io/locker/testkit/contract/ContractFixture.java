@@ -98,7 +98,7 @@ final class ContractFixture {
         Client client = clients.isEmpty() ? client("asks") : clients.get(0);
         assumeTrue(
                 !client.locker().capabilities().has(capability),
-                        "The test applies only to backends without this capability. capability=" + capability);
+                "The test applies only to backends without this capability. capability=" + capability);
     }
 
     /** Skips the test unless the subject can do all of this harm. */

@@ -133,7 +133,9 @@ abstract class ElectionContract extends ContractPart {
         assertThat(end.loss()).get().extracting(Loss::token).isEqualTo(lost.token());
         assertThat(now.token()).isGreaterThan(lost.token());
         assertThatThrownBy(() -> lost.publish("still here")).isInstanceOf(RuntimeException.class);
-        Await.until("the former leader is a candidate again", () -> election.waiting().contains("frozen"));
+        Await.until(
+                "the former leader is a candidate again",
+                () -> election.waiting().contains("frozen"));
         now.resign();
         assertThat(lead(frozen).token()).isGreaterThan(now.token());
         next.close();
@@ -217,7 +219,9 @@ abstract class ElectionContract extends ContractPart {
         Await.until("the last value is reported", () -> last(told).equals("value 5"));
         Await.until("a failed listener is notified again", () -> failures.get() >= 2);
         candidate.close();
-        Await.until("the end of the leadership is reported", () -> told.get(told.size() - 1).isEmpty());
+        Await.until(
+                "the end of the leadership is reported",
+                () -> told.get(told.size() - 1).isEmpty());
 
         assertThat(told).first().isEqualTo(Optional.empty());
         assertThat(told.stream().flatMap(Optional::stream).map(Leader::value).filter(value -> !value.isEmpty()))
@@ -268,7 +272,8 @@ abstract class ElectionContract extends ContractPart {
 
         waits.close();
         waits.close();
-        Await.until("the candidate's claim is withdrawn", () -> election.waiting().isEmpty());
+        Await.until(
+                "the candidate's claim is withdrawn", () -> election.waiting().isEmpty());
         leads.close();
 
         assertThat(election.leader()).isEmpty();

@@ -87,8 +87,8 @@ abstract class HoldFeaturesContract extends ContractPart {
         Hold second = take(next);
 
         LockInfo seen = lockOf(next).inspect();
-        Await.withinLease(fixture().clock(), begin, KEPT.multipliedBy(4),
-                "a change of holders and an inspection of the lock");
+        Await.withinLease(
+                fixture().clock(), begin, KEPT.multipliedBy(4), "a change of holders and an inspection of the lock");
         assertThat(second.attached())
                 .get()
                 .extracting(LockInfo.AttachedValue::text)
@@ -155,7 +155,10 @@ abstract class HoldFeaturesContract extends ContractPart {
 
         LockInfo seen = lockOf(other).inspect();
         Optional<Hold> early = lockOf(other).tryAcquire();
-        Await.withinLease(fixture().clock(), begin, KEPT.minusMillis(50),
+        Await.withinLease(
+                fixture().clock(),
+                begin,
+                KEPT.minusMillis(50),
                 "an inspection of the lock and an attempt to acquire it");
         assertThat(early).isEmpty();
         assertThat(seen.holders())

@@ -122,7 +122,8 @@ abstract class MultiLockContract extends ContractPart {
         Client other = fixture().client("y");
         CompletableFuture<MultiHold> waiting = fixture().start(() -> take(both(other)));
         Await.until(
-                "the claim waits for b", () -> !client.lock(b()).inspect().waiters().isEmpty());
+                "the claim waits for b",
+                () -> !client.lock(b()).inspect().waiters().isEmpty());
 
         assertThat(client.lock(a()).inspect().isFree()).isTrue();
 
@@ -141,7 +142,9 @@ abstract class MultiLockContract extends ContractPart {
         Hold left = one.lock(a()).acquire(first);
         Hold right = other.lock(b()).acquire(second);
         CompletableFuture<Hold> waiting = fixture().start(() -> other.lock(a()).acquire(second));
-        Await.until("the claim waits for a", () -> !one.lock(a()).inspect().waiters().isEmpty());
+        Await.until(
+                "the claim waits for a",
+                () -> !one.lock(a()).inspect().waiters().isEmpty());
 
         assertThatThrownBy(() -> one.lock(b()).acquire(first))
                 .isInstanceOfSatisfying(
@@ -184,7 +187,8 @@ abstract class MultiLockContract extends ContractPart {
 
         Await.until("a is free", () -> isFree(client, a()));
         Await.until(
-                "no claim waits for b", () -> client.lock(b()).inspect().waiters().isEmpty());
+                "no claim waits for b",
+                () -> client.lock(b()).inspect().waiters().isEmpty());
         taken.release();
     }
 
@@ -196,7 +200,8 @@ abstract class MultiLockContract extends ContractPart {
         Client other = fixture().client("y");
         CompletableFuture<MultiHold> waiting = fixture().start(() -> both(other).acquire());
         Await.until(
-                "the claim waits for b", () -> !client.lock(b()).inspect().waiters().isEmpty());
+                "the claim waits for b",
+                () -> !client.lock(b()).inspect().waiters().isEmpty());
 
         fixture().interruptLast();
 

@@ -53,7 +53,9 @@ abstract class RetryContract extends ContractPart {
     private void assertFreeForGood(Client observer) throws InterruptedException {
         Hold probe = take(observer);
         probe.release();
-        Await.until("the lock has no holders or waiters", () -> isFree(lockOf(observer).inspect()));
+        Await.until(
+                "the lock has no holders or waiters",
+                () -> isFree(lockOf(observer).inspect()));
         long end = System.nanoTime() + LATE.multipliedBy(2).toNanos();
         while (System.nanoTime() - end < 0) {
             LockInfo seen = lockOf(observer).inspect();

@@ -40,8 +40,8 @@ final class TestThreadGroup extends ThreadGroup {
 
     @Override
     public void uncaughtException(Thread thread, Throwable death) {
-        AssertionError told = new AssertionError(
-                "A thread terminated with an uncaught exception. thread=" + thread.getName(), death);
+        AssertionError told =
+                new AssertionError("A thread terminated with an uncaught exception. thread=" + thread.getName(), death);
         (over ? LATE_DEATHS : deaths).add(told);
     }
 

@@ -1,14 +1,10 @@
 package io.locker.testkit.process;
 
-import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
-import io.locker.testkit.ChildJvm;
-import io.locker.testkit.Signals;
+import io.locker.testkit.TestProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +68,11 @@ public final class LockTakerProcess implements AutoCloseable {
 
     private static LockTakerProcess start(String address, String holder, Duration lease, boolean keepsLocks) {
         String[] arguments = {address, Long.toString(lease.toMillis()), holder, Boolean.toString(keepsLocks)};
- return new LockTakerProcess(holder, TestProcess.java(List.of("-Xmx96m"), LockTaker.class, arguments).pipeOutput().start());
+        return new LockTakerProcess(
+                holder,
+                TestProcess.java(List.of("-Xmx96m"), LockTaker.class, arguments)
+                        .pipeOutput()
+                        .start());
     }
 
     private void read() {
@@ -93,8 +93,8 @@ public final class LockTakerProcess implements AutoCloseable {
     public void tell(String command) {
         try {
             process.type(command + "\n");
- } catch (UncheckedIOException e) {
- throw new UncheckedIOException("The process no longer reads its input. " + said(), new IOException(e));
+        } catch (UncheckedIOException e) {
+            throw new UncheckedIOException("The process no longer reads its input. " + said(), new IOException(e));
         }
     }
 
@@ -140,7 +140,8 @@ public final class LockTakerProcess implements AutoCloseable {
             Await.until(
                     holder + " says " + beginning, () -> find(beginning, before).isPresent());
         } catch (AssertionError late) {
-            throw new AssertionError("The process did not print the expected response. command=" + command + " " + said(), late);
+            throw new AssertionError(
+                    "The process did not print the expected response. command=" + command + " " + said(), late);
         }
         return find(beginning, before).orElseThrow();
     }

@@ -41,8 +41,7 @@ final class Ports {
                 return;
             }
         }
-        throw new IllegalStateException(
-                "All blocks of test ports are in use. first=" + FIRST + " blocks=" + BLOCKS);
+        throw new IllegalStateException("All blocks of test ports are in use. first=" + FIRST + " blocks=" + BLOCKS);
     }
 
     /** A port of this process at which nobody listens, and which was not given away for as long as can be. */

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -103,7 +102,12 @@ public record PostgresLaunchConfig(List<String> settings, int primary) implement
             Path directory = temporaryDirectory();
             Files.write(directory.resolve("packed.txz"), packed.readAllBytes());
             String unpack = "chmod 755 . && tar -xJf packed.txz && rm packed.txz";
-            boolean unpacked = TestProcess.command("sh", "-c", unpack).directory(directory).inheritErrors().run().exitCode() == 0;
+            boolean unpacked = TestProcess.command("sh", "-c", unpack)
+                            .directory(directory)
+                            .inheritErrors()
+                            .run()
+                            .exitCode()
+                    == 0;
             return unpacked ? Optional.of(directory.resolve("bin/postgres")) : Optional.empty();
         }
     }

@@ -1,16 +1,15 @@
 package io.locker.testkit.server;
 
 import io.locker.testkit.TestProcess;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
@@ -60,11 +59,11 @@ public record TestCertificate(Path certificate, Path key) {
         List<String> words = List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=test", "-alias", ALIAS);
         List<String> more = List.of("-keystore", store.toString(), "-storepass", PASSWORD, "-ext", names);
         List<String> command = new ArrayList<>(List.of(keytool, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
- command.addAll(words);
- command.addAll(more);
- TestProcess.Result result = TestProcess.command(command).run();
- if (result.exitCode() != 0) {
- throw new IOException("keytool failed. said=" + result.output());
+        command.addAll(words);
+        command.addAll(more);
+        TestProcess.Result result = TestProcess.command(command).run();
+        if (result.exitCode() != 0) {
+            throw new IOException("keytool failed. said=" + result.output());
         }
     }
 

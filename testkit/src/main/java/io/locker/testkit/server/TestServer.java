@@ -1,8 +1,8 @@
 package io.locker.testkit.server;
 
-import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
 import io.locker.testkit.Signals;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.ServerLaunchConfig.ServerInstance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +87,8 @@ public final class TestServer implements AutoCloseable {
 
     private ServerInstance place() {
         if (instance == null) {
-            throw new UnsupportedOperationException("The test did not start this server, so it must not stop or change it. url=" + url);
+            throw new UnsupportedOperationException(
+                    "The test did not start this server, so it must not stop or change it. url=" + url);
         }
         return instance;
     }
@@ -130,7 +130,9 @@ public final class TestServer implements AutoCloseable {
                 return;
             }
             process = logged(here, kind.command(here)).start();
- guard = TestProcess.command("sh", "-c", GUARD, "guard", Long.toString(process.pid())).pipeOutput().start();
+            guard = TestProcess.command("sh", "-c", GUARD, "guard", Long.toString(process.pid()))
+                    .pipeOutput()
+                    .start();
         } finally {
             lock.unlock();
         }
@@ -146,10 +148,10 @@ public final class TestServer implements AutoCloseable {
             }
             // The guard first: the number of a process that has ended may be given to another one.
             if (guard != null) {
- guard.close();
- }
- List<ProcessHandle> parts = process.descendants();
- process.close();
+                guard.close();
+            }
+            List<ProcessHandle> parts = process.descendants();
+            process.close();
             Await.until(
                     "the parts of " + kind.name() + " end", () -> parts.stream().noneMatch(ProcessHandle::isAlive));
             process = null;
@@ -221,22 +223,27 @@ public final class TestServer implements AutoCloseable {
             if (process == null) {
                 return List.of();
             }
-            return Stream.concat(Stream.of(process.pid()), process.descendants().stream().map(ProcessHandle::pid)).toList();
+            return Stream.concat(
+                            Stream.of(process.pid()),
+                            process.descendants().stream().map(ProcessHandle::pid))
+                    .toList();
         } finally {
             lock.unlock();
         }
     }
 
     private static TestProcess.Builder logged(ServerInstance instance, List<String> command) {
- return TestProcess.command(command).directory(instance.directory()).appendOutputTo(instance.directory().resolve("server.log"));
- }
+        return TestProcess.command(command)
+                .directory(instance.directory())
+                .appendOutputTo(instance.directory().resolve("server.log"));
+    }
 
- private static void run(ServerInstance instance, List<String> command) {
- try (TestProcess step = logged(instance, command).start()) {
- if (step.exitCode() != 0) {
- throw new IllegalStateException("A command failed. command=" + command + " log=" + step.out());
- }
- }
+    private static void run(ServerInstance instance, List<String> command) {
+        try (TestProcess step = logged(instance, command).start()) {
+            if (step.exitCode() != 0) {
+                throw new IllegalStateException("A command failed. command=" + command + " log=" + step.out());
+            }
+        }
     }
 
     private String log() {

@@ -1,11 +1,10 @@
 package io.locker.testkit.server;
 
-import io.locker.testkit.TestProcess;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.ServerLaunchConfig.ServerInstance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -153,10 +151,11 @@ public final class TestServers {
 
     private static String askVersion(List<String> command) {
         try {
-            Matcher version = VERSION.matcher(TestProcess.command(command).run(Await.SOON).output());
- return version.find() ? version.group() : "?";
- } catch (UncheckedIOException | Await.OutOfTime e) {
- return "?";
+            Matcher version =
+                    VERSION.matcher(TestProcess.command(command).run(Await.SOON).output());
+            return version.find() ? version.group() : "?";
+        } catch (UncheckedIOException | Await.OutOfTime e) {
+            return "?";
         }
     }
 

@@ -2,15 +2,10 @@ package io.locker.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.testkit.ChildJvm;
-import java.time.Duration;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import io.locker.testkit.TestProcess;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,17 +21,28 @@ class FuzzerFindsBugsTest {
     Path root;
 
     private void finds(String target, String fault) {
-        TestProcess.Result result = TestProcess.command(ChildJvm.java(), "-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
+        TestProcess.Result result = TestProcess.command(
+                        ChildJvm.java(),
+                        "-Xmx512m",
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        System.getProperty("java.class.path"),
                         "com.code_intelligence.jazzer.Jazzer",
                         "--target_class=" + target,
                         "--instrumentation_includes=io.locker.**",
                         "--reproducer_path=" + root,
                         "-artifact_prefix=" + root + "/",
                         "-seed=1",
-                        "-max_total_time=" + SECONDS).directory(root).run(Duration.ofSeconds(3 * SECONDS));
+                        "-max_total_time=" + SECONDS)
+                .directory(root)
+                .run(Duration.ofSeconds(3 * SECONDS));
 
- assertThat(result.output().lines().filter(line -> line.startsWith("== Java Exception"))).singleElement().asString().contains(fault);
- assertThat(result.exitCode()).isEqualTo(FOUND);
+        assertThat(result.output().lines().filter(line -> line.startsWith("== Java Exception")))
+                .singleElement()
+                .asString()
+                .contains(fault);
+        assertThat(result.exitCode()).isEqualTo(FOUND);
     }
 
     @Test

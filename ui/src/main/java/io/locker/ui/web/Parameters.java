@@ -45,9 +45,8 @@ final class Parameters {
             return absent;
         }
         if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < min || Integer.parseInt(text) > max) {
-            throw RefusedException.badRequest(
-                    "The value must be a number within the allowed range. field=" + name + " min=" + min + " max="
-                            + max);
+            throw RefusedException.badRequest("The value must be a number within the allowed range. field=" + name
+                    + " min=" + min + " max=" + max);
         }
         return Integer.parseInt(text);
     }

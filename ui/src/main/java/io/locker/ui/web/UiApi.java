@@ -58,8 +58,8 @@ public final class UiApi {
 
     private static void requireMethod(UiRequest request, String method) {
         if (!request.method().equals(method)) {
-            throw new RefusedException(405, "bad-method", "This path requires a different HTTP method. method="
-                    + method);
+            throw new RefusedException(
+                    405, "bad-method", "This path requires a different HTTP method. method=" + method);
         }
     }
 

@@ -11,8 +11,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A factory that opens connections outside a HikariCP pool, using the pool's driver, current credentials and {@code
- * connectionInitSql}. HikariCP is optional, so any use of this class can throw a {@link LinkageError}.
+ * A factory that opens connections outside a HikariCP pool, using the pool's driver, current credentials and
+ * {@code connectionInitSql}. HikariCP is optional, so any use of this class can throw a {@link LinkageError}.
  */
 public final class HikariBypass {
     private final DataSource source;

@@ -145,8 +145,8 @@ final class FileDatabase {
 
     private BackendUnavailableException directoryUnusable(IOException e) {
         return BackendUnavailableException.lasting(
-                "The database directory cannot be used; it must be a directory that this user can write to."
-                        + " path=" + location.directory() + " detail=" + e,
+                "The database directory cannot be used; it must be a directory that this user can write to." + " path="
+                        + location.directory() + " detail=" + e,
                 e);
     }
 

@@ -57,7 +57,7 @@ final class FileExaminer {
         } else {
             checkup.notChecked(
                     Check.DURABILITY,
-                            "Locker cannot determine whether this file system is local and persistent." + field);
+                    "Locker cannot determine whether this file system is local and persistent." + field);
         }
     }
 }

@@ -10,8 +10,7 @@ import java.time.Duration;
 import javax.sql.DataSource;
 
 /**
- * The options for opening a MySQL or MariaDB backend on the application's {@link DataSource}. Instances
- * are immutable.
+ * The options for opening a MySQL or MariaDB backend on the application's {@link DataSource}. Instances are immutable.
  *
  * <pre>{@code
  * StoreBackend backend = MysqlOptions.defaults().open(dataSource, Duration.ofSeconds(5));

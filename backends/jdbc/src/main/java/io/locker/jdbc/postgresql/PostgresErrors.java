@@ -70,7 +70,8 @@ final class PostgresErrors {
             Map.entry(
                     "55P03",
                     "Other requests blocked this lock for the whole request timeout; check for a hung transaction."),
-            Map.entry("57014",
+            Map.entry(
+                    "57014",
                     "The PostgreSQL server cancelled the request, possibly because statement_timeout was exceeded."),
             Map.entry(OTHER_ISOLATION, "Locker cannot set READ COMMITTED on these connections."),
             Map.entry(
@@ -113,16 +114,14 @@ final class PostgresErrors {
                 return "The PostgreSQL server did not respond in time.";
             }
             if (cause instanceof ConnectException) {
-                return
-                        "No PostgreSQL server accepts connections at this address; check the host and port, and that"
-                                + " the server is running.";
+                return "No PostgreSQL server accepts connections at this address; check the host and port, and that"
+                        + " the server is running.";
             }
         }
         // A pool says the same when the server is away, but then names that as the cause.
         if (all(e).stream().anyMatch(SQLTransientConnectionException.class::isInstance)) {
-            return
-                    "The DataSource had no free connection, possibly because threads hold connections while they"
-                            + " acquire locks; enlarge the pool, or give Locker its own pool.";
+            return "The DataSource had no free connection, possibly because threads hold connections while they"
+                    + " acquire locks; enlarge the pool, or give Locker its own pool.";
         }
         return "08001".equals(e.getSQLState())
                 ? "No PostgreSQL server accepted the connection in time, or none of them is the primary."

@@ -210,8 +210,8 @@ final class PostgresExaminer {
         } else if (states.contains("sync") || states.contains("quorum")) {
             checkup.sound(
                     Check.REPLICATION,
-                    "A grant waits for a synchronous standby; do not promote any other standby."
-                            + fields + " states=" + states);
+                    "A grant waits for a synchronous standby; do not promote any other standby." + fields + " states="
+                            + states);
         } else {
             checkup.finding(
                     Check.REPLICATION,

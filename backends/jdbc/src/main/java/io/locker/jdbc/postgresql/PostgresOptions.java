@@ -11,8 +11,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options for opening a PostgreSQL backend on the application's {@link DataSource}. Immutable;
- * each setter returns a modified copy.
+ * The options for opening a PostgreSQL backend on the application's {@link DataSource}. Immutable; each setter returns
+ * a modified copy.
  *
  * <pre>{@code
  * StoreBackend backend = PostgresOptions.defaults().open(dataSource, Duration.ofSeconds(5));

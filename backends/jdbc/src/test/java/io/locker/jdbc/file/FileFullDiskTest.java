@@ -33,8 +33,8 @@ final class FileFullDiskTest {
             assertThat(process.ask("fill")).isEqualTo("full");
 
             String refused = process.ask("grow big");
-            assertThat(refused).contains(
-                    "The disk that contains the database file is full; free some space and try again.");
+            assertThat(refused)
+                    .contains("The disk that contains the database file is full; free some space and try again.");
             assertThat(refused).contains("BackendUnavailableException");
             assertThat(process.ask("read kept")).isEqualTo("document before");
             assertThat(process.ask("read big")).startsWith("document");

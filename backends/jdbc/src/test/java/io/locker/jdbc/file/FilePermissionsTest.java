@@ -2,13 +2,13 @@ package io.locker.jdbc.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.api.LockName;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
 import io.locker.spi.TimeSource;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.WakeRecorder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,14 +1,9 @@
 package io.locker.jdbc.file;
 
-import io.locker.testkit.TestProcess;
-import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
-import io.locker.testkit.Signals;
+import io.locker.testkit.TestProcess;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -74,8 +69,7 @@ final class FileStoreProcess implements AutoCloseable {
     }
 
     private void read() {
-        try (BufferedReader lines =
-                process.reader()) {
+        try (BufferedReader lines = process.reader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.startsWith("woken ")) {
                     wakeUps.add(line);
@@ -125,7 +119,7 @@ final class FileStoreProcess implements AutoCloseable {
     /** Lets the process end by itself. */
     void end() {
         process.closeInput();
- process.awaitEnd();
+        process.awaitEnd();
     }
 
     /** Ends the process the way that a crash does. */

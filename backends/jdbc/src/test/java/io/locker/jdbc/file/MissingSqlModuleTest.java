@@ -2,13 +2,12 @@ package io.locker.jdbc.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
-import java.util.List;
 import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.TestServers;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,8 +30,13 @@ final class MissingSqlModuleTest {
 
     @Test
     void bothBackendsNameTheModule(@TempDir Path directory) throws Exception {
-        String said = TestProcess.java(List.of("--limit-modules=java.base"), Program.class, "file:" + directory,
- "postgresql://127.0.0.1:" + TestServers.freePort() + "/locks").run().output();
+        String said = TestProcess.java(
+                        List.of("--limit-modules=java.base"),
+                        Program.class,
+                        "file:" + directory,
+                        "postgresql://127.0.0.1:" + TestServers.freePort() + "/locks")
+                .run()
+                .output();
 
         assertThat(said).contains("module=java.sql scheme=file", "module=java.sql scheme=postgresql");
     }

@@ -2,7 +2,6 @@ package io.locker.jdbc.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
@@ -15,6 +14,7 @@ import io.locker.spi.Swap.Taken;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.ManualHeartbeats;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.WakeRecorder;
 import io.locker.testkit.check.ResourceAccess.Kind;
 import io.locker.testkit.resource.MemoryFencedResource;
@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -284,8 +283,8 @@ final class PostgresFailoverTest {
                                 store.read(NAME);
                             }
                         }))
-                        .hasValueSatisfying(sentence ->
-                                assertThat(sentence).startsWith("The PostgreSQL server is a standby"));
+                        .hasValueSatisfying(
+                                sentence -> assertThat(sentence).startsWith("The PostgreSQL server is a standby"));
             }
         }
 

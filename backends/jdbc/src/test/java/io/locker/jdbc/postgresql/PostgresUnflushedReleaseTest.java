@@ -2,7 +2,6 @@ package io.locker.jdbc.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.Signals;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.DistributedLock;
@@ -10,6 +9,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
+import io.locker.testkit.Signals;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;

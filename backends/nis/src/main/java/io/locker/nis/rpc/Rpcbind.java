@@ -34,7 +34,8 @@ public final class Rpcbind {
             int port = connection.call(GETPORT, mapping, deadline).readInt();
             return rpcbind.at(Integer.toString(port))
                     .orElseThrow(() -> new IOException(
-                            "The RPC program is not registered with rpcbind; start the program. program=" + program.name()));
+                            "The RPC program is not registered with rpcbind; start the program. program="
+                                    + program.name()));
         }
     }
 

@@ -2,15 +2,14 @@ package io.locker.remote.shaded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
-import io.locker.testkit.ChildJvm;
 import io.locker.server.LockerServer;
 import io.locker.server.NodeAddress;
 import io.locker.server.ServerConfig;
 import io.locker.testkit.Await;
+import io.locker.testkit.ChildJvm;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.TestServers;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,7 +63,16 @@ final class ShadedJarTest {
                 new NodeAddress("127.0.0.1", TestServers.freePort(), TestServers.freePort(), TestServers.freePort());
         try (LockerServer server = LockerServer.start(ServerConfig.alone(root, self))) {
             Await.until("the node serves", () -> server.status().serves());
-            return TestProcess.command(ChildJvm.java(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath(rest), AcquireOnceProgram.class.getName(), "locker://" + self.grpc()).run().output();
+            return TestProcess.command(
+                            ChildJvm.java(),
+                            "-XX:TieredStopAtLevel=1",
+                            "-XX:+UseSerialGC",
+                            "-cp",
+                            classPath(rest),
+                            AcquireOnceProgram.class.getName(),
+                            "locker://" + self.grpc())
+                    .run()
+                    .output();
         }
     }
 

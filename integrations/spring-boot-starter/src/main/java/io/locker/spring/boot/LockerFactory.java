@@ -30,7 +30,8 @@ record LockerFactory(LockerProperties properties, LockerOptions options, Configu
         LockerProperties.Connection use = properties.use();
         if (at.startsWith("memory:")) {
             if (use != null) {
-                LOG.log(Level.WARNING,
+                LOG.log(
+                        Level.WARNING,
                         "locker.at=memory: overrides locker.use; the locks apply only within this process.");
             }
             return Locker.open(at, options);

@@ -155,8 +155,7 @@ public final class ApiRequestParser {
     private static RequestNumber numbered(RequestFields body) {
         HttpSessionId session = HttpSessionId.parse(body.requiredText("session"));
         if (session.ofOneHold()) {
-            throw Problem.malformed(
-                    "A single-hold session cannot be used for another hold. field=session")
+            throw Problem.malformed("A single-hold session cannot be used for another hold. field=session")
                     .refused();
         }
         if (body.has("ttl") || body.has("requestId")) {
@@ -177,9 +176,7 @@ public final class ApiRequestParser {
         }
         String word = given.requiredText(key);
         if (!HttpSessionId.isWord(word)) {
-            throw Problem.malformed(
-                            "The value must be 1 to 64 characters from the set [A-Za-z0-9._~-]. field="
-                                    + key)
+            throw Problem.malformed("The value must be 1 to 64 characters from the set [A-Za-z0-9._~-]. field=" + key)
                     .refused();
         }
         return word;
@@ -212,8 +209,7 @@ public final class ApiRequestParser {
             };
         }
         if (limit == 0 || !mode.isEmpty()) {
-            throw Problem.malformed(
-                    "A request for permits must specify a limit and must not specify a mode.")
+            throw Problem.malformed("A request for permits must specify a limit and must not specify a mode.")
                     .refused();
         }
         if (permits > limit) {

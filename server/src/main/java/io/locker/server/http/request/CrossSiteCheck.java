@@ -5,9 +5,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check that refuses cross-site requests. A browser sends a page's requests to anything that it can reach,
- * including this machine and the local network. It also names the page's origin, in headers that a page cannot change.
- * Other programs do not send those headers.
+ * A check that refuses cross-site requests. A browser sends a page's requests to anything that it can reach, including
+ * this machine and the local network. It also names the page's origin, in headers that a page cannot change. Other
+ * programs do not send those headers.
  */
 public final class CrossSiteCheck {
     private CrossSiteCheck() {}

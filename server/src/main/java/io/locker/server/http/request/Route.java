@@ -124,8 +124,11 @@ public enum Route {
         String allowed = here.stream()
                 .map(route -> route.method.equals("GET") ? "GET, HEAD" : route.method)
                 .collect(Collectors.joining(", "));
-        throw Problem.of(405, "wrong-method", "The method is not allowed for this path. allowed=\"" + allowed + "\"",
-                false)
+        throw Problem.of(
+                        405,
+                        "wrong-method",
+                        "The method is not allowed for this path. allowed=\"" + allowed + "\"",
+                        false)
                 .with("allowed", allowed)
                 .refused();
     }

@@ -75,7 +75,8 @@ final class StrictUrlDecoder {
             }
             String key = decode(pair.substring(0, equals), true);
             if (fields.put(key, decode(pair.substring(equals + 1), true)) != null) {
-                throw Problem.malformed("A query parameter must not be repeated. field=" + key).refused();
+                throw Problem.malformed("A query parameter must not be repeated. field=" + key)
+                        .refused();
             }
         }
         return fields;

@@ -117,9 +117,7 @@ final class SimMergingClient {
             }
             if (result != null && known.contains(result)) {
                 throw new Violation(
-                        CheckedProperty.MERGED,
-                                "A caller received a result that predates its call. call="
-                                        + call);
+                        CheckedProperty.MERGED, "A caller received a result that predates its call. call=" + call);
             }
             if (result != null) {
                 computedResults.add(result);

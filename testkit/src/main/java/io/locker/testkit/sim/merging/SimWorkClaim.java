@@ -94,8 +94,8 @@ final class SimWorkClaim implements WorkClaim {
         } else if (update instanceof ClaimUpdate.Withdrawn) {
             fail(new BackendUnavailableException("The claim was withdrawn.", null));
         } else {
-            throw new Violation(CheckedProperty.MERGED,
-                    "A claim with work received an unexpected update. update=" + update);
+            throw new Violation(
+                    CheckedProperty.MERGED, "A claim with work received an unexpected update. update=" + update);
         }
         return turn == null && outcome.isDone();
     }

@@ -30,7 +30,7 @@ final class CarriedRecordCheck {
             if (!after.contains(id) && isGrantedSince(lastSeen, id, client, store)) {
                 throw new Violation(
                         CheckedProperty.NOTHING_VANISHES,
-                                "A wake-up ended a hold that still exists in the store. claim=" + id);
+                        "A wake-up ended a hold that still exists in the store. claim=" + id);
             }
         }
     }

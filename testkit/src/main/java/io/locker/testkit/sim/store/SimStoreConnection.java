@@ -46,9 +46,8 @@ final class SimStoreConnection {
         }
     }
 
-    private static final BackendResponse UNAVAILABLE =
-            new BackendResponse.Failed(new BackendUnavailableException(
-                    "The simulated store refused the request.", null));
+    private static final BackendResponse UNAVAILABLE = new BackendResponse.Failed(
+            new BackendUnavailableException("The simulated store refused the request.", null));
     private static final BackendResponse UNKNOWN =
             new BackendResponse.Failed(new OutcomeUnknownException("The simulated store did not respond.", null));
 

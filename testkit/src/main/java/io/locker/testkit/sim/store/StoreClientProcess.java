@@ -328,8 +328,8 @@ final class StoreClientProcess implements CallerProcess {
             if (time - now <= 0) {
                 throw new Violation(
                         CheckedProperty.MACHINE,
-                        "A lock client is due, but has produced no request. name=" + lockClient.name()
-                                + " process=" + number);
+                        "A lock client is due, but has produced no request. name=" + lockClient.name() + " process="
+                                + number);
             }
             due = Math.min(due, time);
         }

@@ -216,7 +216,7 @@ public final class StoreWorld implements SimulatedWorld {
             if (!timeline.step(end)) {
                 throw new Violation(
                         CheckedProperty.NOTHING_LEFT,
-                                "The store still has records at the end of the run. records=" + store.records());
+                        "The store still has records at the end of the run. records=" + store.records());
             }
         }
         processes.forEach(StoreClientProcess::close);
@@ -224,7 +224,7 @@ public final class StoreWorld implements SimulatedWorld {
             if (!timeline.step(end)) {
                 throw new Violation(
                         CheckedProperty.NOTHING_LEFT,
-                                "A process still has state at the end of the run. processes=" + processes);
+                        "A process still has state at the end of the run. processes=" + processes);
             }
         }
     }

@@ -99,7 +99,8 @@ final class LogClientProcess extends TableClientProcess {
             append(text);
         }
         if (machine.stopped() != null) {
-            throw new Violation(CheckedProperty.REPLICAS,
+            throw new Violation(
+                    CheckedProperty.REPLICAS,
                     "A process has stopped participating in the log. why=" + machine.stopped());
         }
     }

@@ -101,8 +101,8 @@ public final class LogEntryChecker {
         if (place > 0 && lock != null && lock.grant(id).isPresent()) {
             throw new Violation(
                     CheckedProperty.FIFO,
-                    "A claim was granted before an earlier claim. name=" + granted.lock() + " claim=" + id
-                            + " earlier=" + book.arrivals.get(0));
+                    "A claim was granted before an earlier claim. name=" + granted.lock() + " claim=" + id + " earlier="
+                            + book.arrivals.get(0));
         }
         book.arrivals.remove(id);
     }

@@ -457,8 +457,8 @@ public final class Caller {
     public void checkProgress(long bound, long from) {
         boolean waits = state == State.WAITING || state == State.LEAVING;
         if (waits && world.timeline().now() > bound + Math.max(from, since)) {
-            throw new Violation(CheckedProperty.LIVENESS,
-                    "A caller received no response, although no fault is active. " + this);
+            throw new Violation(
+                    CheckedProperty.LIVENESS, "A caller received no response, although no fault is active. " + this);
         }
     }
 

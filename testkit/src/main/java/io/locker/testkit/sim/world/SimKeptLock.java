@@ -74,8 +74,8 @@ final class SimKeptLock {
         }
         ClientSession session = caller.lease();
         if (!session.isValid()) {
-            throw new Violation(CheckedProperty.EXCLUSION,
-                    "A kept lock was acquired after its lease had expired. token=" + token);
+            throw new Violation(
+                    CheckedProperty.EXCLUSION, "A kept lock was acquired after its lease had expired. token=" + token);
         }
         ClaimId own = new ClaimId(session.id(), session.nextClaim());
         Holding holding = new Holding(caller.lock().name(), own, Demand.exclusive(), token, session);

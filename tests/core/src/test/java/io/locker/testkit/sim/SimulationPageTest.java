@@ -2,20 +2,18 @@ package io.locker.testkit.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.TestProcess;
-import java.time.Duration;
 import io.locker.testkit.ChildJvm;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.sim.Simulation.Kind;
 import io.locker.testkit.sim.world.PlantedBug;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +94,9 @@ final class SimulationPageTest {
         words.set(0, ChildJvm.java());
         words.replaceAll(word -> word.replace(':', File.pathSeparatorChar));
         words.add(1, "-XX:TieredStopAtLevel=1");
-        return TestProcess.command(words).directory(ROOT).run(Duration.ofMinutes(10)).requireSuccess();
+        return TestProcess.command(words)
+                .directory(ROOT)
+                .run(Duration.ofMinutes(10))
+                .requireSuccess();
     }
 }
