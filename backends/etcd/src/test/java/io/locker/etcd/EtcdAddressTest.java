@@ -31,7 +31,7 @@ final class EtcdAddressTest {
         "etcd://secret@one, user:password",
         "etcd://one/a*, The prefix must have",
         "etcd://my_host, An etcd host must be",
-        "etcd://me:secret@one?ca=a.pem, need TLS",
+        "etcd://me:secret@one?ca=a.pem, require TLS",
         "etcds://one?cert=a.pem, given together",
         "etcd://one?prefix=a, does not support"
     })

@@ -40,7 +40,7 @@ final class ZooKeeperAddressTest {
         "zookeeper://secret@one, user:password",
         "zookeeper://one/a/../b, The root must be",
         "zookeeper://one/zookeeper, The root must be",
-        "zookeeper://me:secret@one?ca=a.pem, need TLS",
+        "zookeeper://me:secret@one?ca=a.pem, require TLS",
         "zookeeper://one?acl=all, creator or open",
         "zookeeper://one?sessionTimeout=10, min=1",
         "zookeepers://one?cert=a&key=b&keyStore=c, both keyStore and cert",

@@ -126,7 +126,7 @@ final class FileFaultTest {
         void aDirectoryInPlaceOfTheFileIsRefused() throws IOException {
             Files.createDirectories(directory().resolve("locker.db"));
 
-            assertCannotOpen("The path of the database file is a directory;");
+            assertCannotOpen("The database path refers to a directory;");
         }
 
         @Test
