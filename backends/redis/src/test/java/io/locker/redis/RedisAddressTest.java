@@ -149,7 +149,7 @@ final class RedisAddressTest {
                 "redis://me@one?password=secret|same setting twice",
                 "redis://one/1?db=2|same setting twice",
                 "rediss://one?ca=a&ssl_ca_certs=b|same setting twice",
-                "rediss://one?ssl=false|ssl must be true",
+                "rediss://one?ssl=false|parameter 'ssl' must be true",
                 "rediss://one?ssl_cert_reqs=none|always verifies",
                 "redis://one?keyPrefix=a{|keyPrefix",
                 "redis://one#mymaster|redis-sentinel",

@@ -221,6 +221,6 @@ final class RedisReplicaAckTest {
     void aWaitThatIsTooLongIsRefused() {
         assertThatThrownBy(() -> RedisTestStore.open(uri, Duration.ofMillis(800)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("waitTimeout must be at most a third of the request timeout");
+                .hasMessageContaining("'waitTimeout' must be at most a third of the request timeout");
     }
 }

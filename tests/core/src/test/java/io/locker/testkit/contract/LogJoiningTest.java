@@ -31,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 
 /** Clients that come to a log that is not new, and entries that a client does not know. */
 @Timeout(180)
@@ -79,6 +81,7 @@ final class LogJoiningTest {
     @Test
     @Tag("slow")
     @Timeout(900)
+    @ResourceLock(Resources.GLOBAL) // it measures the heap of the whole process
     void aMillionEntriesCostANewcomerOneSnapshot() throws Exception {
         List<Hold> held = new ArrayList<>();
         for (int i = 0; i < HELD; i++) {

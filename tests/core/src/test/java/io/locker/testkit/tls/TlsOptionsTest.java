@@ -85,7 +85,7 @@ class TlsOptionsTest {
         assertThat(TlsOptions.of(BackendUri.parse("as://host?ca=/a&cert=/b&key=/c"), true, "as"))
                 .isEqualTo(new TlsOptions(Path.of("/a"), Path.of("/b"), Path.of("/c")));
         assertThatThrownBy(() -> TlsOptions.of(BackendUri.parse("a://host?ca=/a"), false, "as"))
-                .hasMessageContaining("write as://");
+                .hasMessageContaining("use as://");
         assertThatThrownBy(() -> TlsOptions.of(BackendUri.parse("as://host?cert=/b"), true, "as"))
                 .hasMessageContaining("missing=key");
     }
