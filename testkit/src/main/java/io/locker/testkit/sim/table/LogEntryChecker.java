@@ -75,6 +75,15 @@ public final class LogEntryChecker {
                 book(note.lock()).tokens.of(note.claim()).forEach(broken::accept);
             }
         }
+        forgetDepartedClaims(table);
+    }
+
+    /** A claim that has left a queue, as when its session expires, can rejoin it at the end under the same id. */
+    private void forgetDepartedClaims(LockTable table) {
+        books.forEach((name, book) -> {
+            LockView lock = table.lock(new LockName(name)).orElse(null);
+            book.arrivals.removeIf(id -> lock == null || lock.position(id).isEmpty());
+        });
     }
 
     private void arrived(Command.Acquire acquire) {
