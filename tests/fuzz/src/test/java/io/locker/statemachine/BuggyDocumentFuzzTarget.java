@@ -7,11 +7,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A mistake for the canary to find: a writer that forgets which hold becomes exclusive. */
 class BuggyDocumentFuzzTarget {
+    /** The second document is refused, because s/5 holds nothing. The fuzzer has to find the valid upgrade. */
     static Stream<byte[]> documents() {
-        return Stream.of(
-                        "locker 1\ndrawn 9\nhold s/4 update token=3072 since=17\nwait s/5 exclusive 9\n",
-                        "upgrade s/4\n")
-                .map(text -> text.getBytes(StandardCharsets.UTF_8));
+        String valid = "locker 1\ndrawn 9\nhold s/4 update token=3072 since=17\nwait s/5 exclusive 9\n";
+        return Stream.of(valid, valid + "upgrade s/5\n").map(text -> text.getBytes(StandardCharsets.UTF_8));
     }
 
     @MethodSource("documents")
