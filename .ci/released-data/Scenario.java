@@ -147,8 +147,8 @@ final class Scenario {
         scenario.queueAndAttach();
         scenario.report(out);
         LogBackend.Snapshot snapshot = reader.newest().orElseThrow();
-        // The follower has its own thread. Once it has read this marker, it has read all earlier entries.
-        long end = reader.append("end");
+        // The follower has its own thread. Once it has read this empty entry, it has read all earlier entries.
+        long end = reader.append("locker-log 1 end 1");
         Await.until("the follower catches up", () -> entries.stream().anyMatch(entry -> entry.index() == end));
         List<String> records = new ArrayList<>(List.of(snapshot.index() + "\n" + snapshot.text()));
         entries.stream()
