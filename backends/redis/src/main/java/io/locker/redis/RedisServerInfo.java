@@ -58,7 +58,7 @@ record RedisServerInfo(HostPort node, Map<String, String> facts) {
                     "Redis may evict locks when its memory is full; set maxmemory-policy to noeviction or, if the"
                             + " policy cannot be changed, add allowEviction=true to the address to accept the risk."
                             + " address=" + node
-                            + " maxmemory-policy=" + (policy.isEmpty() ? "unknown" : policy),
+                            + " maxmemory-policy=" + (policy.isEmpty() ? "not told" : policy),
                     null);
         }
     }

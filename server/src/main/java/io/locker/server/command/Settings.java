@@ -191,6 +191,6 @@ final class Settings {
         Found one = found.get(setting);
         return new SettingException("The setting is invalid. setting=" + setting.key() + " value="
                 + written(setting).map(ConfigLineReader::strip).orElse(setting.usual()) + " where=\""
-                + (one == null ? "default" : one.where()) + "\" detail=" + why);
+                + (one == null ? "usual" : one.where()) + "\" detail=" + why);
     }
 }
