@@ -22,6 +22,7 @@
   <modules>
     <module>core</module>
     <module>testkit</module>
+    <module>tests/support</module>
     <module>backends/jdbc</module>
     <module>backends/kafka</module>
     <module>backends/nis</module>
@@ -114,8 +115,8 @@
     <test.full>false</test.full>
     <!-- Seconds for all tests of one module. -->
     <test.timeout>1500</test.timeout>
-    <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in the
-      testkit runs fewer while the processors are overloaded. -->
+    <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in
+      tests/support runs fewer while the processors are overloaded. -->
     <test.threadsPerCore>5</test.threadsPerCore>
     <test.secondRuns>1</test.secondRuns>
     <!-- The phase of tests tagged "alone", in a module that has some: they run after the others, one class at a time. -->
@@ -141,6 +142,11 @@
       <dependency>
         <groupId>io.locker</groupId>
         <artifactId>locker-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.locker</groupId>
+        <artifactId>locker-test-support</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -697,7 +703,7 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Only those whose time ran out: see TestRerunPolicy in the testkit. -->
+            <!-- Only those whose time ran out: see TestRerunPolicy in tests/support. -->
             <rerunFailingTestsCount>${test.secondRuns}</rerunFailingTestsCount>
             <reuseForks>true</reuseForks>
             <argLine>-Xmx1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.args}</argLine>

@@ -106,7 +106,7 @@
     <dependency>
       <!-- Starts the servers. -->
       <groupId>io.locker</groupId>
-      <artifactId>locker-testkit</artifactId>
+      <artifactId>locker-test-support</artifactId>
     </dependency>
     <dependency>
       <!-- The broker, which runs in a process of its own. -->

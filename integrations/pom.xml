@@ -46,7 +46,7 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
-      <artifactId>locker-testkit</artifactId>
+      <artifactId>locker-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

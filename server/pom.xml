@@ -94,7 +94,7 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
-      <artifactId>locker-testkit</artifactId>
+      <artifactId>locker-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- Whether what is answered is what the OpenAPI document says. -->

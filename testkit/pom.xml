@@ -11,11 +11,12 @@
 
   <artifactId>locker-testkit</artifactId>
   <name>Locker testkit</name>
-  <description>Contract suites, simulator and checkers for backends.</description>
+  <description>The contracts that a backend must pass, and checkers of recorded histories.</description>
 
   <properties>
     <module.name>io.locker.testkit</module.name>
     <doclint.packages>io.locker.testkit</doclint.packages>
+    <test.secondRuns>0</test.secondRuns>
   </properties>
 
   <dependencies>
@@ -34,12 +35,6 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
-    </dependency>
-    <!-- For a listener that only the launcher itself loads. -->
-    <dependency>
-      <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
-      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -39,7 +39,7 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
-      <artifactId>locker-testkit</artifactId>
+      <artifactId>locker-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- The broker, which the tests run in a process of its own. -->

@@ -30,7 +30,7 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
-      <artifactId>locker-testkit</artifactId>
+      <artifactId>locker-test-support</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- A server for machines that have none. -->

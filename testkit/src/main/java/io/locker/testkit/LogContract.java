@@ -8,7 +8,6 @@ import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Entry;
 import io.locker.spi.LogBackend.Snapshot;
 import io.locker.spi.LogBackend.Subscription;
-import io.locker.testkit.server.SkippedTestCleanupInterceptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

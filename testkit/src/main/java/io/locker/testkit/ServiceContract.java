@@ -22,7 +22,6 @@ import io.locker.statemachine.LockView;
 import io.locker.statemachine.Reply;
 import io.locker.statemachine.Reply.Refusal;
 import io.locker.tableclient.ServiceMessageTranslator;
-import io.locker.testkit.server.SkippedTestCleanupInterceptor;
 import io.locker.testkit.service.ManualServiceClient;
 import java.time.Duration;
 import java.util.ArrayList;

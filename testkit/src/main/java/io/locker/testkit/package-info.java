@@ -1,4 +1,4 @@
-/** Contract suites, simulator and checkers that a backend is tested with. */
+/** The contracts that a backend must pass, and the tools that they are written with. */
 @NullMarked
 package io.locker.testkit;
 

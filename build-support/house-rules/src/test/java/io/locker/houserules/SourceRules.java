@@ -52,7 +52,7 @@ final class SourceRules {
     /** A process that is started by hand easily lacks a deadline, or outlives its test. */
     static List<String> testsStartProcessesInOneWay(Repository repository) {
         List<Path> files = repository.javaFiles().stream()
-                .filter(file -> repository.name(file).matches("(testkit|benchmarks)/.*|.*/src/test/.*"))
+                .filter(file -> repository.name(file).matches("(testkit|tests/support|benchmarks)/.*|.*/src/test/.*"))
                 .filter(file -> !file.endsWith("io/locker/testkit/TestProcess.java"))
                 .toList();
         return JavaSource.scan(repository, files, (source, tree, found) -> {

@@ -1,7 +1,7 @@
 package io.locker.testkit.contract;
 
 import io.locker.spi.TimeSource;
-import io.locker.testkit.server.SkippedTestCleanupInterceptor;
+import io.locker.testkit.SkippedTestCleanupInterceptor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;

@@ -51,7 +51,8 @@ final class SimulationPageTest {
     }
 
     private static final String MAIN =
-            "java -cp core/target/classes:testkit/target/classes io.locker.testkit.sim.SimulationMain";
+            "java -cp core/target/classes:testkit/target/classes:tests/support/target/classes"
+                    + " io.locker.testkit.sim.SimulationMain";
     private static final String MORE = MAIN + " 50000 200";
     private static final String TRACE = MAIN + " 4711";
 

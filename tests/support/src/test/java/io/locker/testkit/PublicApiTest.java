@@ -6,10 +6,16 @@ import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.LogLockSubject;
 import io.locker.testkit.contract.ServiceLockSubject;
 import io.locker.testkit.contract.StoreLockSubject;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Checks what the test kit offers to authors of backends against {@code api.txt}. */
 class PublicApiTest extends ApiContract {
+
+    @Override
+    protected Path module() {
+        return super.module().resolve("../../testkit").normalize();
+    }
 
     @Override
     protected List<Class<?>> types() {

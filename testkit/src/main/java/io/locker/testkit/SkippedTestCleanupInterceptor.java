@@ -1,4 +1,4 @@
-package io.locker.testkit.server;
+package io.locker.testkit;
 
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +10,7 @@ import org.opentest4j.TestAbortedException;
 /**
  * Keeps a test that was skipped for lack of a server from failing in its cleanup, whose resources were never created.
  *
- * <p>JUnit registers this extension if extension auto-detection is enabled.
+ * <p>The contracts register this extension themselves.
  */
 public final class SkippedTestCleanupInterceptor implements InvocationInterceptor {
 
