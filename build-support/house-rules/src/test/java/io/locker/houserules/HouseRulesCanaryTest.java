@@ -34,7 +34,7 @@ class HouseRulesCanaryTest {
         String longMethod = "    void lines() {\n" + "        lines();\n".repeat(61) + "    }\n";
         String test = "    @Test\n    void %s() {}\n";
         return Stream.of(
-                arguments("files and lines are short", MAIN + "A.java", "//\n".repeat(501), "more than 500 lines"),
+                arguments("files and lines are short", MAIN + "A.java", "/**/ a;\n".repeat(501), "500 lines of code"),
                 arguments("files and lines are short", MAIN + "A.java", "//" + "x".repeat(119), "120 columns"),
                 arguments("methods are short", MAIN + "A.java", type.formatted(longMethod), "more than 60 lines"),
                 arguments(
@@ -134,6 +134,12 @@ class HouseRulesCanaryTest {
         plant(file, content);
         assertThat(Objects.requireNonNull(HouseRules.ALL.get(rule)).breaches(new Repository(directory)))
                 .anyMatch(breach -> breach.contains(expected));
+    }
+
+    @Test
+    void onlyCodeCountsTowardsTheLengthOfAFile() throws IOException {
+        plant(MAIN + "A.java", "import a.B;\n\n/**\n * Text.\n */\n// Text.\nint a;\n".repeat(500));
+        assertThat(LengthRules.filesAndLines(new Repository(directory))).isEmpty();
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The hard stops for lengths. What is longer is taken apart. */
+/** The limits on the length of files, lines, methods and parameter lists. */
 final class LengthRules {
 
     static final int FILE_LINES = 500;
@@ -20,8 +20,9 @@ final class LengthRules {
         List<String> breaches = new ArrayList<>();
         for (Path file : repository.javaFiles()) {
             List<String> lines = Repository.lines(file);
-            if (lines.size() > FILE_LINES) {
-                breaches.add(repository.breach(file, lines.size(), "the file has more than " + FILE_LINES + " lines"));
+            if (linesOfCode(lines) > FILE_LINES) {
+                String what = "the file has more than " + FILE_LINES + " lines of code";
+                breaches.add(repository.breach(file, lines.size(), what));
             }
             checkColumns(repository, file, lines, breaches);
         }
@@ -32,6 +33,24 @@ final class LengthRules {
             checkColumns(repository, file, prose, breaches);
         }
         return breaches;
+    }
+
+    /** Counts the lines that are not blank, comments or imports, so that documenting a class never forces a split. */
+    private static int linesOfCode(List<String> lines) {
+        int count = 0;
+        boolean inComment = false;
+        for (String line : lines) {
+            String text = line.strip();
+            if (inComment || text.startsWith("/*")) {
+                int end = text.indexOf("*/");
+                inComment = end < 0;
+                text = inComment ? "" : text.substring(end + 2).strip();
+            }
+            if (!text.isEmpty() && !text.startsWith("//") && !text.startsWith("import ")) {
+                count++;
+            }
+        }
+        return count;
     }
 
     private static void checkColumns(Repository repository, Path file, List<String> lines, List<String> breaches) {
