@@ -3,6 +3,7 @@ package io.locker.testkit.server;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -51,9 +52,19 @@ public final class FaultProxy implements AutoCloseable {
      * @param port the server's port on the loopback address
      */
     public FaultProxy(int port) {
+        this(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), port);
+    }
+
+    /**
+     * Starts a proxy that listens at the given address.
+     *
+     * @param address a loopback address and port for the proxy
+     * @param port the server's port on the loopback address
+     */
+    public FaultProxy(InetSocketAddress address, int port) {
         this.port = port;
         try {
-            listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            listening = new ServerSocket(address.getPort(), 50, address.getAddress());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
