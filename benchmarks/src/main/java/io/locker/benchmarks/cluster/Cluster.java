@@ -53,6 +53,14 @@ public final class Cluster implements AutoCloseable {
                 ",", nodes.stream().map(node -> "127.0.0.1:" + node.port()).toList());
     }
 
+    List<TestServer> servers() {
+        return nodes.stream().map(Node::server).toList();
+    }
+
+    boolean hasOneLeader() {
+        return nodes.stream().filter(service::leads).count() == 1;
+    }
+
     /** Waits until a node leads, and returns it. */
     public Node leader() {
         List<Node> found = new ArrayList<>();

@@ -27,7 +27,8 @@ public enum ComparedService {
                     case LOCKER -> {
                         Ports ports = Ports.free(nodes);
                         yield IntStream.range(0, nodes)
-                                .<ServerLaunchConfig>mapToObj(i -> new LockerLaunchConfig(ports, i, javaOptions))
+                                .<ServerLaunchConfig>mapToObj(
+                                        i -> new LockerLaunchConfig("127.0.0.1", ports, i, javaOptions))
                                 .toList();
                     }
                     case ETCD -> EtcdLaunchConfig.cluster(nodes);

@@ -16,11 +16,12 @@ import java.util.stream.Stream;
 /**
  * A node of Locker's own server, with its defaults but for where it is.
  *
+ * @param host the name of all nodes' host. A node listens on 127.0.0.1, whatever the name resolves to
  * @param ports where all nodes are; the third of each is for HTTP
  * @param index which of them this is
  * @param javaOptions options for its JVM
  */
-record LockerLaunchConfig(Ports ports, int index, List<String> javaOptions) implements ServerLaunchConfig {
+record LockerLaunchConfig(String host, Ports ports, int index, List<String> javaOptions) implements ServerLaunchConfig {
     /** What the script {@code locker} gives a node. */
     static final List<String> INLINING =
             List.of("-XX:MaxInlineLevel=4", "-XX:FreqInlineSize=80", "-XX:InlineSmallCode=800");
@@ -51,12 +52,14 @@ record LockerLaunchConfig(Ports ports, int index, List<String> javaOptions) impl
     public List<String> command(ServerInstance instance) {
         List<String> arguments = List.of(
                 "--data=" + instance.directory().resolve("data"),
+                "--host=" + host,
+                "--listen=127.0.0.1",
                 "--peer-port=" + ports.peers().get(index),
                 "--grpc-port=" + ports.clients().get(index),
                 "--http-port=" + ports.elections().get(index),
                 "--nodes="
                         + IntStream.range(0, ports.nodes())
-                                .mapToObj(i -> "127.0.0.1:" + ports.peers().get(i) + "/"
+                                .mapToObj(i -> host + ":" + ports.peers().get(i) + "/"
                                         + ports.clients().get(i) + "/"
                                         + ports.elections().get(i))
                                 .collect(Collectors.joining(",")));

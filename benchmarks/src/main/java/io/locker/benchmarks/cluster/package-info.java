@@ -1,4 +1,4 @@
-/** Services of one or three nodes, each in a process of its own: Locker's server, etcd and ZooKeeper. */
+/** Clusters on one machine, with a process for each node: Locker's server, etcd, ZooKeeper, Redis and PostgreSQL. */
 @NullMarked
 package io.locker.benchmarks.cluster;
 

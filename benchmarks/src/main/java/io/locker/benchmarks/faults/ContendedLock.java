@@ -27,8 +27,11 @@ final class ContendedLock {
     ContendedLock(Client holder, Client waiter) throws IOException {
         this.holder = holder;
         this.waiter = waiter;
-        token = Long.parseLong(Answer.await(holder.call(Command.ACQUIRE, name), ClientHostHandle.SETUP_TIMEOUT)
-                .orThrow());
+        Answer first = Answer.await(holder.call(Command.ACQUIRE, name), ClientHostHandle.SETUP_TIMEOUT);
+        if (!first.ok()) {
+            holder.send(Command.RELEASE, name);
+        }
+        token = Long.parseLong(first.orThrow());
         grant = waiter.call(Command.ACQUIRE, name);
         validAfterGrant = grant.thenCompose(answer -> answer.ok() && !released
                 ? holder.call(Command.IS_VALID, name)

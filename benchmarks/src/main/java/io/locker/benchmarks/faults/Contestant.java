@@ -1,6 +1,12 @@
 package io.locker.benchmarks.faults;
 
 import io.locker.LockerOptions;
+import io.locker.benchmarks.cluster.Deployment;
+import io.locker.benchmarks.cluster.LockerDeployment;
+import io.locker.benchmarks.cluster.PostgresDeployment;
+import io.locker.benchmarks.cluster.QuorumDeployment;
+import io.locker.benchmarks.cluster.RedisClusterDeployment;
+import io.locker.benchmarks.cluster.RedisSentinelDeployment;
 import io.locker.testkit.server.EtcdLaunchConfig;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.LockerNodeLaunchConfig;
@@ -16,9 +22,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Locker on one of its backends, or another library. */
 enum Contestant {
+    REDIS_SENTINEL,
+    REDIS_CLUSTER,
+    POSTGRESQL_STANDBY,
+    POSTGRESQL_SYNC_STANDBY,
+    ETCD_CLUSTER,
+    ZOOKEEPER_CLUSTER,
+    LOCKER_CLUSTER,
     FILE,
     POSTGRESQL,
     MARIADB,
@@ -33,24 +47,50 @@ enum Contestant {
 
     String title() {
         return switch (this) {
+            case REDIS_SENTINEL -> "`redis:`, Sentinel";
+            case REDIS_CLUSTER -> "`redis:`, Cluster";
+            case POSTGRESQL_STANDBY -> "`postgresql:`, asynchronous standby";
+            case POSTGRESQL_SYNC_STANDBY -> "`postgresql:`, synchronous standby";
+            case ETCD_CLUSTER -> "`etcd:`, three nodes";
+            case ZOOKEEPER_CLUSTER -> "`zookeeper:`, three nodes";
+            case LOCKER_CLUSTER -> "`locker:`, three nodes";
+            case MARIADB -> "`mysql:` on MariaDB";
             case REDISSON -> "Redisson";
             case CURATOR -> "Curator";
             default -> "`" + name().toLowerCase(Locale.ROOT) + ":`";
         };
     }
 
-    /** Returns a single server that keeps its data when its process is killed. */
+    boolean isReplicated() {
+        return deployment().isPresent();
+    }
+
+    /** Returns what starts the servers of a replicated set-up. */
+    Optional<Supplier<Deployment>> deployment() {
+        return switch (this) {
+            case REDIS_SENTINEL -> Optional.of(RedisSentinelDeployment::new);
+            case REDIS_CLUSTER -> Optional.of(RedisClusterDeployment::new);
+            case POSTGRESQL_STANDBY -> Optional.of(PostgresDeployment::asynchronous);
+            case POSTGRESQL_SYNC_STANDBY -> Optional.of(PostgresDeployment::synchronous);
+            case ETCD_CLUSTER -> Optional.of(QuorumDeployment::etcd);
+            case ZOOKEEPER_CLUSTER -> Optional.of(QuorumDeployment::zooKeeper);
+            case LOCKER_CLUSTER -> Optional.of(LockerDeployment::start);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns a single server that keeps its data when its process is killed; empty if the contestant uses none. */
     Optional<ServerLaunchConfig> server() {
         return switch (this) {
-            case FILE -> Optional.empty();
             case POSTGRESQL -> Optional.of(PostgresLaunchConfig.PLAIN);
-            case MARIADB -> Optional.of(new MariaDbLaunchConfig());
+            case MARIADB -> Optional.of(new MariaDbLaunchConfig("--innodb-flush-log-at-trx-commit=1"));
             case REDIS, REDISSON -> Optional.of(RedisLaunchConfig.PLAIN.with("--appendonly", "yes"));
             case ETCD -> Optional.of(new EtcdLaunchConfig(List.of(TestServers.freePort()), 0, List.of()));
             case ZOOKEEPER, CURATOR -> Optional.of(ZooKeeperLaunchConfig.PLAIN);
             case KAFKA -> Optional.of(KafkaLaunchConfig.PLAIN);
             case RABBITMQ -> Optional.of(RabbitLaunchConfig.PLAIN);
             case LOCKER -> Optional.of(new LockerNodeLaunchConfig());
+            default -> Optional.empty();
         };
     }
 

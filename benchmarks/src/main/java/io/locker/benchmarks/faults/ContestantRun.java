@@ -1,5 +1,6 @@
 package io.locker.benchmarks.faults;
 
+import io.locker.benchmarks.cluster.Deployment;
 import io.locker.benchmarks.faults.ClientHost.Command;
 import io.locker.benchmarks.faults.ClientHostHandle.Answer;
 import io.locker.benchmarks.faults.ClientHostHandle.Client;
@@ -21,11 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
-/** Runs all faults on one contestant, with its own server, a process for the victims and a process for the rival. */
+/** Runs all faults on one contestant, with its own servers, a process for the victims and one for the rival. */
 final class ContestantRun implements AutoCloseable {
     private static final Duration OUTAGE = Duration.ofSeconds(20);
     private static final Duration TIME_TO_QUEUE = Duration.ofSeconds(2);
@@ -42,6 +45,7 @@ final class ContestantRun implements AutoCloseable {
     private final Plan plan;
     private final FaultMatrix matrix;
     private final Optional<TestServer> server;
+    private final Optional<Deployment> deployment;
     private final String address;
     private final ExecutorService lanes;
     private final ExecutorService readers = Executors.newCachedThreadPool();
@@ -61,7 +65,10 @@ final class ContestantRun implements AutoCloseable {
         this.plan = plan;
         this.matrix = matrix;
         server = contestant.server().map(TestServers::own);
-        address = server.map(contestant::address).orElseGet(scratch::locks);
+        deployment = contestant.deployment().map(Supplier::get);
+        address = server.map(contestant::address)
+                .or(() -> deployment.map(Deployment::address))
+                .orElseGet(scratch::locks);
         lanes = Executors.newFixedThreadPool(plan.lanes());
     }
 
@@ -70,10 +77,14 @@ final class ContestantRun implements AutoCloseable {
         Files.deleteIfExists(log());
         ClientHostHandle victims = startHost();
         try (ClientHostHandle rivals = startHost()) {
-            Client rival = setUp(() -> rivals.open(address));
             warmUp(rivals);
             warmUp(victims);
             started.run();
+            if (deployment.isPresent()) {
+                runFailovers(deployment.get(), victims, rivals);
+                return;
+            }
+            Client rival = setUp(() -> rivals.open(address));
             if (server.isPresent()) {
                 runNetworkFaults(victims, rival);
             }
@@ -128,7 +139,8 @@ final class ContestantRun implements AutoCloseable {
                                 ProxiedAddress.of(address, server.orElseThrow().port())) {
                             Lane lane = setUp(() -> openLane(victims, proxied.address(), rival));
                             Await.letPass(delay);
-                            return observe(lane, Injection.of(fault, () -> inject(fault, proxied.proxy())), probes);
+                            Injection injection = Injection.of(fault, () -> inject(fault, proxied.proxy()));
+                            return report(lane.observe(injection, probes));
                         }
                     });
                 }
@@ -138,28 +150,64 @@ final class ContestantRun implements AutoCloseable {
     }
 
     private void runSharedFault(Fault fault, ClientHostHandle victims, Client rival) throws Exception {
-        List<Callable<Lane>> setups = new ArrayList<>();
-        for (int lane = 0; lane < plan.lanes(); lane++) {
-            Duration delay = Duration.ofMillis(random.nextInt(SPREAD_MILLIS));
-            setups.add(() -> {
-                Await.letPass(delay);
-                return setUp(() -> openLane(victims, address, rival));
-            });
-        }
-        List<Lane> ready = runAll(setups);
+        List<Lane> ready = openLanes(victims, address, rival);
         Await.letPass(TIME_TO_QUEUE);
         Injection injection = Injection.of(fault, () -> inject(fault, victims));
         List<Callable<Outcome>> observations = new ArrayList<>();
         for (Lane lane : ready) {
             boolean probes = observations.size() % 2 == 0;
-            observations.add(() -> observe(lane, injection, probes));
+            observations.add(() -> report(lane.observe(injection, probes)));
         }
         matrix.addDuration(contestant, injection);
         runAll(observations);
     }
 
-    private Outcome observe(Lane lane, Injection injection, boolean probes) throws IOException {
-        Outcome outcome = lane.observe(injection, probes);
+    private void runFailovers(Deployment servers, ClientHostHandle victims, ClientHostHandle rivals) throws Exception {
+        Failover failover = new Failover(servers, contestant.lease());
+        for (Fault fault : plan.faults()) {
+            if (failover.supports(fault)) {
+                servers.awaitHealthy();
+                // A failover can replace a server, so each one has a new rival with the current address.
+                Client rival = setUp(() -> rivals.open(servers.address()));
+                runFailover(fault, failover, openLanes(victims, servers.address(), rival));
+                rival.send(Command.CLOSE, "");
+            }
+        }
+    }
+
+    private void runFailover(Fault fault, Failover failover, List<Lane> ready) throws Exception {
+        CompletableFuture<Injection> injection = new CompletableFuture<>();
+        List<Future<Outcome>> observations = new ArrayList<>();
+        for (Lane lane : ready) {
+            boolean probes = observations.size() % 2 == 0;
+            observations.add(lanes.submit(() -> report(lane.observeFailover(injection, probes))));
+        }
+        try {
+            Await.letPass(TIME_TO_QUEUE);
+            injection.complete(Injection.of(fault, () -> failover.inject(fault)));
+        } finally {
+            injection.cancel(false); // ends the lanes if the injection has failed
+        }
+        matrix.addDuration(contestant, injection.join());
+        matrix.addLeaderChange(contestant, fault, failover.leaderHasChanged());
+        for (Future<Outcome> observation : observations) {
+            observation.get();
+        }
+    }
+
+    private List<Lane> openLanes(ClientHostHandle victims, String victimAddress, Client rival) throws Exception {
+        List<Callable<Lane>> setups = new ArrayList<>();
+        for (int lane = 0; lane < plan.lanes(); lane++) {
+            Duration delay = Duration.ofMillis(random.nextInt(SPREAD_MILLIS));
+            setups.add(() -> {
+                Await.letPass(delay);
+                return setUp(() -> openLane(victims, victimAddress, rival));
+            });
+        }
+        return runAll(setups);
+    }
+
+    private Outcome report(Outcome outcome) throws IOException {
         matrix.add(contestant, outcome);
         return outcome;
     }
@@ -239,5 +287,6 @@ final class ContestantRun implements AutoCloseable {
         lanes.shutdownNow();
         readers.shutdownNow();
         server.ifPresent(TestServer::close);
+        deployment.ifPresent(Deployment::close);
     }
 }

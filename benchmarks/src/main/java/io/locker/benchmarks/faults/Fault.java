@@ -11,13 +11,18 @@ enum Fault {
     SERVER_STALL("server stall, 20 s", Target.SERVER),
     PAUSE("client pause, 20 s", Target.PROCESS),
     KILL("holder killed", Target.PROCESS),
-    RESTART("server restart", Target.SERVER);
+    RESTART("server restart", Target.SERVER),
+    LEADER_KILLED("leader killed", Target.CLUSTER),
+    LEADER_FROZEN("leader frozen", Target.CLUSTER),
+    LEADER_PARTITIONED("leader partitioned", Target.CLUSTER),
+    ROLLING_RESTART("rolling restart", Target.CLUSTER);
 
-    /** A network fault hits one client. The others hit all clients of the process or the server at once. */
+    /** A network fault hits one client. The others hit all clients of the process, server or cluster at once. */
     enum Target {
         NETWORK,
         PROCESS,
-        SERVER
+        SERVER,
+        CLUSTER
     }
 
     final String title;

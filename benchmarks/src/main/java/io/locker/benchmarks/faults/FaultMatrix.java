@@ -8,29 +8,59 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Collects outcomes, appends each to a file at once, and prints the tables. Safe for use by several threads. */
+/**
+ * Collects outcomes. Each one is at once appended to {@code faults.tsv} and counted in the tables of {@code faults.md},
+ * so a run that is ended early keeps its results. Safe for use by several threads.
+ */
 final class FaultMatrix {
     private static final String NOT_APPLICABLE = "-";
+    private static final List<String> SINGLE_HEAD = List.of(
+            "Fault", "Victims", "Holds survived", "Waiters survived", "Recovery in s, median (max)", "Violations");
+    private static final List<String> FAILOVER_HEAD = List.of(
+            "Set-up",
+            "Fault",
+            "New leader",
+            "Victims",
+            "Holds survived",
+            "Waiters survived",
+            "Longest wait in s, median (max)",
+            "Hand-overs",
+            "Violations");
 
-    private final Path file;
-    private final Map<Contestant, List<Outcome>> outcomes = new ConcurrentSkipListMap<>();
+    private final Path log;
+    private final Path page;
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Map<Contestant, List<Outcome>> outcomes = new EnumMap<>(Contestant.class);
+    private final Set<Cell> leaderChanges = new HashSet<>();
 
-    FaultMatrix(Path file) throws IOException {
-        this.file = Files.writeString(file, "# contestant\tfault\thold\twait\trecovery in ns\tviolations\n");
+    private record Cell(Contestant contestant, Fault fault) {}
+
+    FaultMatrix(Path directory) throws IOException {
+        log = Files.writeString(
+                directory.resolve("faults.tsv"),
+                "# contestant\tfault\thold\twait\trecovery in ns\tviolations\thand-overs\n");
+        page = Files.writeString(directory.resolve("faults.md"), "");
     }
 
     void add(Contestant contestant, Outcome outcome) throws IOException {
-        outcomes.computeIfAbsent(contestant, absent -> new CopyOnWriteArrayList<>())
-                .add(outcome);
-        append(contestant + "\t" + outcome.line());
+        lock.lock();
+        try {
+            outcomes.computeIfAbsent(contestant, absent -> new ArrayList<>()).add(outcome);
+            append(contestant + "\t" + outcome.line());
+            Files.writeString(page, tables());
+        } finally {
+            lock.unlock();
+        }
     }
 
     void addDuration(Contestant contestant, Injection injection) throws IOException {
@@ -38,71 +68,94 @@ final class FaultMatrix {
                 + " s");
     }
 
+    void addLeaderChange(Contestant contestant, Fault fault, boolean changed) throws IOException {
+        lock.lock();
+        try {
+            if (changed) {
+                leaderChanges.add(new Cell(contestant, fault));
+            }
+            append("# " + contestant + " " + fault + (changed ? " changed the leader" : " kept the leader"));
+        } finally {
+            lock.unlock();
+        }
+    }
+
     void addRepeatedSetup(Contestant contestant, IOException failure) throws IOException {
         append("# " + contestant + " repeats a setup: " + failure.getMessage());
     }
 
     private void append(String line) throws IOException {
-        Files.writeString(file, line + "\n", StandardOpenOption.APPEND);
+        Files.writeString(log, line + "\n", StandardOpenOption.APPEND);
     }
 
     void print(Report report) {
-        List<String> head = row("Fault", Contestant::title);
-        List<List<String>> survival = rowsByFault(FaultMatrix::survival);
-        survival.add(
-                row("**Faults**", contestant -> Integer.toString(of(contestant).size())));
-        survival.add(row("**Violations**", contestant -> Long.toString(violations(of(contestant)))));
-        report.note("Holds survived / waiters survived / faults:");
-        report.table(head, survival);
-        report.note("Recovery time in seconds, median / maximum:");
-        report.table(head, rowsByFault(FaultMatrix::recovery));
-        outcomes.forEach((contestant, all) ->
-                report.keep(contestant.name(), all.stream().map(Outcome::line).toList()));
-    }
-
-    private List<Outcome> of(Contestant contestant) {
-        return outcomes.getOrDefault(contestant, List.of());
-    }
-
-    private List<List<String>> rowsByFault(Function<List<Outcome>, String> cell) {
-        List<List<String>> rows = new ArrayList<>();
-        for (Fault fault : Fault.values()) {
-            rows.add(row(fault.title, contestant -> {
-                List<Outcome> matching = of(contestant).stream()
-                        .filter(outcome -> outcome.fault() == fault)
-                        .toList();
-                return matching.isEmpty() ? NOT_APPLICABLE : cell.apply(matching);
-            }));
+        lock.lock();
+        try {
+            report.print("\n" + tables());
+            outcomes.forEach((contestant, all) -> report.keep(
+                    contestant.name(), all.stream().map(Outcome::line).toList()));
+        } finally {
+            lock.unlock();
         }
-        return rows;
     }
 
-    private List<String> row(String title, Function<Contestant, String> cell) {
-        List<String> row = new ArrayList<>(List.of(title));
-        outcomes.keySet().forEach(contestant -> row.add(cell.apply(contestant)));
-        return row;
+    /** Returns a table for each contestant with a single server or none, and one table for all failovers. */
+    private String tables() {
+        StringBuilder text = new StringBuilder();
+        List<List<String>> failovers = new ArrayList<>();
+        outcomes.forEach((contestant, all) -> {
+            List<List<String>> rows = new ArrayList<>();
+            all.stream()
+                    .collect(Collectors.groupingBy(
+                            Outcome::fault, () -> new EnumMap<>(Fault.class), Collectors.toList()))
+                    .forEach((fault, cell) -> rows.add(row(new Cell(contestant, fault), cell)));
+            if (contestant.isReplicated()) {
+                failovers.addAll(rows);
+            } else {
+                text.append(contestant.title() + "\n\n" + Report.markdown(SINGLE_HEAD, rows) + "\n\n");
+            }
+        });
+        if (!failovers.isEmpty()) {
+            text.append("Failovers\n\n" + Report.markdown(FAILOVER_HEAD, failovers) + "\n");
+        }
+        return text.toString();
     }
 
-    private static String survival(List<Outcome> cell) {
-        String survived = cell.get(0).fault() == Fault.KILL
-                ? NOT_APPLICABLE + "/" + NOT_APPLICABLE
-                : count(cell, Outcome::holdSurvived) + "/"
-                        + count(cell, outcome -> outcome.waitFailure().isEmpty());
-        long violations = violations(cell);
-        return survived + "/" + cell.size() + (violations == 0 ? "" : ", **violations: " + violations + "**");
+    private List<String> row(Cell cell, List<Outcome> victims) {
+        String count = Integer.toString(victims.size());
+        boolean killed = cell.fault() == Fault.KILL;
+        String holds = killed ? NOT_APPLICABLE : count(victims, Outcome::holdSurvived);
+        String waiters = killed
+                ? NOT_APPLICABLE
+                : count(victims, outcome -> outcome.waitFailure().isEmpty());
+        if (!cell.contestant().isReplicated()) {
+            return List.of(cell.fault().title, count, holds, waiters, recovery(victims), violations(victims));
+        }
+        return List.of(
+                cell.contestant().title(),
+                cell.fault().title,
+                leaderChanges.contains(cell) ? "yes" : "no",
+                count,
+                holds,
+                waiters,
+                recovery(victims),
+                Integer.toString(victims.stream().mapToInt(Outcome::handOvers).sum()),
+                violations(victims));
     }
 
-    private static long count(List<Outcome> cell, Predicate<Outcome> condition) {
-        return cell.stream().filter(condition).count();
+    private static String count(List<Outcome> victims, Predicate<Outcome> condition) {
+        return Long.toString(victims.stream().filter(condition).count());
     }
 
-    private static long violations(List<Outcome> cell) {
-        return cell.stream().mapToLong(outcome -> outcome.violations().size()).sum();
+    private static String violations(List<Outcome> victims) {
+        int sum =
+                victims.stream().mapToInt(victim -> victim.violations().size()).sum();
+        return sum == 0 ? "0" : "**" + sum + "**";
     }
 
-    private static String recovery(List<Outcome> cell) {
-        Samples times = Samples.of(cell.stream().flatMapToLong(outcome -> outcome.recoveryNanos().stream()));
-        return times.count() == 0 ? NOT_APPLICABLE : seconds(times.median()) + "/" + seconds(times.max());
+    private static String recovery(List<Outcome> victims) {
+        Samples times = Samples.of(victims.stream().flatMapToLong(outcome -> outcome.recoveryNanos().stream()));
+        return times.count() == 0 ? NOT_APPLICABLE : seconds(times.median()) + " (" + seconds(times.max()) + ")";
     }
 
     private static String seconds(long nanos) {

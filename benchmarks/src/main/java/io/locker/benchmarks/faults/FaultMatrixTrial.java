@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Measures the fault matrix. Faults mostly wait, so all contestants run side by side. */
 public final class FaultMatrixTrial implements Trial {
@@ -24,59 +26,71 @@ public final class FaultMatrixTrial implements Trial {
     private final Path directory;
 
     public FaultMatrixTrial(Settings settings) {
-        // The last columns take longest, so they start first.
-        contestants = choose(settings, "backends", Contestant.values()).stream()
+        Map<String, List<Contestant>> backends = byName(Contestant.values());
+        Map<Boolean, List<Contestant>> groups =
+                Stream.of(Contestant.values()).collect(Collectors.partitioningBy(Contestant::isReplicated));
+        groups.forEach((replicated, group) -> backends.put(replicated ? "replicated" : "single", group));
+        // The last contestants take longest, so they start first.
+        contestants = choose(settings, "backends", "single", backends).stream()
                 .sorted(Comparator.reverseOrder())
                 .toList();
+        Map<String, List<Fault>> faults = byName(Fault.values());
         plan = new Plan(
-                choose(settings, "faults", Fault.values()),
+                choose(settings, "faults", String.join(",", faults.keySet()), faults),
                 settings.number("lanes", 10),
                 settings.number("repeats", 27),
                 settings.results());
         directory = settings.directory();
     }
 
-    private static <E extends Enum<E>> List<E> choose(Settings settings, String setting, E[] values) {
-        Map<String, E> known = new LinkedHashMap<>();
+    private static <E extends Enum<E>> Map<String, List<E>> byName(E[] values) {
+        Map<String, List<E>> known = new LinkedHashMap<>();
         for (E value : values) {
-            known.put(value.name().toLowerCase(Locale.ROOT).replace('_', '-'), value);
+            known.put(value.name().toLowerCase(Locale.ROOT).replace('_', '-'), List.of(value));
         }
-        List<String> given =
-                List.of(settings.text(setting, String.join(",", known.keySet())).split(",", -1));
+        return known;
+    }
+
+    private static <E extends Enum<E>> List<E> choose(
+            Settings settings, String setting, String unlessGiven, Map<String, List<E>> known) {
+        List<String> given = List.of(settings.text(setting, unlessGiven).split(",", -1));
         if (!known.keySet().containsAll(given)) {
             throw new IllegalArgumentException(
                     "The setting has an unknown value. " + setting + "=" + given + " known=" + known.keySet());
         }
-        known.keySet().retainAll(given);
-        return List.copyOf(known.values());
+        return given.stream()
+                .flatMap(name -> known.getOrDefault(name, List.of()).stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Prints what was measured even if one contestant's run fails, and then throws that failure. */
     @Override
     public void run(Report report) throws Exception {
-        Path file = Files.createDirectories(plan.logs()).resolve("faults.tsv");
-        report.note("Each outcome is appended to " + file + ".");
-        FaultMatrix matrix = new FaultMatrix(file);
+        FaultMatrix matrix = new FaultMatrix(Files.createDirectories(plan.logs()));
+        report.note("Each outcome updates faults.tsv and faults.md in " + plan.logs() + ".");
         ExecutorService threads = Executors.newCachedThreadPool();
         try (ScratchDirectory scratch = ScratchDirectory.in(directory)) {
             List<CompletableFuture<Void>> runs = new ArrayList<>();
+            CompletableFuture<Boolean> allStarted = new CompletableFuture<>();
             for (Contestant contestant : contestants) {
                 CompletableFuture<Boolean> started = new CompletableFuture<>();
-                runs.add(CompletableFuture.runAsync(
-                        () -> {
-                            try (ContestantRun run = new ContestantRun(contestant, plan, matrix, scratch)) {
-                                run.run(() -> started.complete(true));
-                            } catch (Exception e) {
-                                throw new IllegalStateException(
-                                        "A contestant's run failed. contestant=" + contestant, e);
-                            } finally {
-                                started.complete(false);
-                            }
-                        },
-                        threads));
+                Runnable onStart = () -> {
+                    started.complete(true);
+                    if (contestant.isReplicated()) {
+                        allStarted.join(); // starting JVMs would slow down its elections
+                    }
+                };
+                runs.add(CompletableFuture.runAsync(() -> run(contestant, matrix, scratch, onStart), threads)
+                        .whenComplete((done, failure) -> {
+                            started.complete(false);
+                            report.print(contestant.title() + (failure == null ? " is done." : ": " + failure));
+                        }));
                 // One at a time, because thirty JVMs that start together starve each other.
                 report.note(contestant.title() + (started.get() ? " has started." : " failed to start."));
             }
+            allStarted.complete(true);
             try {
                 CompletableFuture.allOf(runs.toArray(CompletableFuture<?>[]::new))
                         .get();
@@ -85,6 +99,14 @@ public final class FaultMatrixTrial implements Trial {
             }
         } finally {
             threads.shutdownNow();
+        }
+    }
+
+    private void run(Contestant contestant, FaultMatrix matrix, ScratchDirectory scratch, Runnable onStart) {
+        try (ContestantRun run = new ContestantRun(contestant, plan, matrix, scratch)) {
+            run.run(onStart);
+        } catch (Exception e) {
+            throw new IllegalStateException("A contestant's run failed. contestant=" + contestant + " cause=" + e, e);
         }
     }
 }

@@ -6,11 +6,12 @@ import io.locker.benchmarks.faults.ClientHostHandle.Client;
 import io.locker.testkit.Await;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * One client that goes through one fault. This victim holds a lock that a rival in another process waits for, and waits
@@ -21,6 +22,7 @@ final class Lane {
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     private final Client victim;
+    private final Client rival;
     private final Duration patience;
     private final ContendedLock held;
     private final ContendedLock awaited;
@@ -36,6 +38,7 @@ final class Lane {
 
     Lane(Client victim, Client rival, Duration lease) throws IOException {
         this.victim = victim;
+        this.rival = rival;
         patience = lease.plus(BEYOND_LEASE);
         held = new ContendedLock(victim, rival);
         awaited = new ContendedLock(rival, victim);
@@ -56,6 +59,30 @@ final class Lane {
             recovery = OptionalLong.of(timeToFreeLock(injection.ended()));
         }
         Await.letPass(patienceLeft(injection.began()));
+        return finish(injection.fault(), recovery, List.of(), 0);
+    }
+
+    /**
+     * Observes a failover from before it begins until a lease after it has ended. Then passes both locks on, and closes
+     * the victim.
+     *
+     * @param injection completes when the fault has ended
+     * @param probes whether the victim keeps handing further locks to the rival meanwhile
+     */
+    Outcome observeFailover(CompletableFuture<Injection> injection, boolean probes) {
+        if (!probes) {
+            Await.letPass(patienceLeft(injection.join().ended()));
+            return finish(injection.join().fault(), OptionalLong.empty(), List.of(), 0);
+        }
+        HandOverProbe probe = new HandOverProbe(victim, rival, patience);
+        while (!injection.isDone() || !patienceLeft(injection.join().ended()).isNegative()) {
+            probe.handOver();
+        }
+        return finish(
+                injection.join().fault(), OptionalLong.of(probe.longestWait()), probe.violations(), probe.handOvers());
+    }
+
+    private Outcome finish(Fault fault, OptionalLong recovery, List<String> earlierViolations, int handOvers) {
         boolean survived = held.isStillHeld();
 
         long released = System.nanoTime();
@@ -63,19 +90,15 @@ final class Lane {
         awaited.release();
         Answer grant = awaited.awaitGrant(patience);
         held.awaitGrant(patienceLeft(released));
-        List<String> violations = Stream.of(held, awaited)
-                .flatMap(lock -> lock.violation().stream())
-                .toList();
+        List<String> violations = new ArrayList<>(earlierViolations);
+        held.violation().ifPresent(violations::add);
+        awaited.violation().ifPresent(violations::add);
 
         Answer.await(held.dismissWaiter(), BEYOND_LEASE);
         Answer.await(awaited.dismissWaiter(), BEYOND_LEASE);
         Answer.await(victim.call(Command.CLOSE, ""), BEYOND_LEASE);
-        return new Outcome(
-                injection.fault(),
-                survived,
-                grant.ok() ? Optional.empty() : Optional.of(grant.text()),
-                recovery,
-                violations);
+        Optional<String> waitFailure = grant.ok() ? Optional.empty() : Optional.of(grant.text());
+        return new Outcome(fault, survived, waitFailure, recovery, violations, handOvers);
     }
 
     private long timeToFreeLock(long since) {

@@ -9,13 +9,15 @@ import java.util.OptionalLong;
  *
  * @param waitFailure why the client's wait did not end with the lock
  * @param recoveryNanos empty if it was not measured; {@link #NOT_RECOVERED} if the measurement timed out
+ * @param handOvers how many further locks the client handed to the rival during a failover
  */
 record Outcome(
         Fault fault,
         boolean holdSurvived,
         Optional<String> waitFailure,
         OptionalLong recoveryNanos,
-        List<String> violations) {
+        List<String> violations,
+        int handOvers) {
     static final long NOT_RECOVERED = Long.MAX_VALUE;
 
     /** Returns the components, separated by tabs. */
@@ -26,6 +28,7 @@ record Outcome(
                 holdSurvived ? "held" : "lost",
                 waitFailure.orElse("granted"),
                 recoveryNanos.isPresent() ? Long.toString(recoveryNanos.getAsLong()) : "",
-                String.join(", ", violations));
+                String.join(", ", violations),
+                Integer.toString(handOvers));
     }
 }

@@ -32,6 +32,37 @@ class FaultMatrixTest {
         }
     }
 
+    /** The two processes act like the clients of two leaders after a split. */
+    @Test
+    @Tag("ci")
+    void theProbeOfAFailoverFindsAPlantedSecondLeader(@TempDir Path directory) throws IOException {
+        try (ClientHostHandle one = host(directory);
+                ClientHostHandle other = host(directory)) {
+            HandOverProbe probe = new HandOverProbe(one.open("memory:"), other.open("memory:"), Await.EVENTUALLY);
+
+            Await.until("the overlap is found", () -> {
+                probe.handOver();
+                return probe.violations().contains("two valid holders");
+            });
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void theProbeFindsNoViolationWhereLocksAreShared(@TempDir Path directory) throws IOException {
+        String address = "file:" + directory.resolve("locks");
+        try (ClientHostHandle one = host(directory);
+                ClientHostHandle other = host(directory)) {
+            HandOverProbe probe = new HandOverProbe(one.open(address), other.open(address), Await.EVENTUALLY);
+
+            Await.until("three locks were handed over", () -> {
+                probe.handOver();
+                return probe.handOvers() == 3;
+            });
+            assertThat(probe.violations()).isEmpty();
+        }
+    }
+
     @Test
     void theCheckFindsATokenThatDoesNotRise() {
         assertThat(ContendedLock.tokenViolation(7, 8)).isEmpty();
@@ -45,28 +76,37 @@ class FaultMatrixTest {
 
     @Test
     void theTablesShowLossesTimeoutsAndViolations(@TempDir Path directory) throws IOException {
-        Path file = directory.resolve("faults.tsv");
-        FaultMatrix matrix = new FaultMatrix(file);
-        matrix.add(
-                Contestant.REDIS,
-                new Outcome(Fault.RESET, true, Optional.empty(), OptionalLong.of(1_500_000_000), List.of()));
-        matrix.add(
-                Contestant.REDIS,
-                new Outcome(Fault.RESET, false, Optional.empty(), OptionalLong.empty(), List.of("planted")));
-        matrix.add(
-                Contestant.REDIS,
-                new Outcome(
-                        Fault.RESET, false, Optional.of("threw"), OptionalLong.of(Outcome.NOT_RECOVERED), List.of()));
-        assertThat(Files.readAllLines(file)).contains("REDIS\tRESET\tlost\tgranted\t\tplanted");
+        FaultMatrix matrix = new FaultMatrix(directory);
+        OptionalLong notRecovered = OptionalLong.of(Outcome.NOT_RECOVERED);
+        for (Outcome outcome : List.of(
+                new Outcome(Fault.RESET, true, Optional.empty(), OptionalLong.of(1_500_000_000), List.of(), 0),
+                new Outcome(Fault.RESET, false, Optional.empty(), OptionalLong.empty(), List.of("planted"), 0),
+                new Outcome(Fault.RESET, false, Optional.of("threw"), notRecovered, List.of(), 0))) {
+            matrix.add(Contestant.REDIS, outcome);
+        }
+        assertThat(Files.readAllLines(directory.resolve("faults.tsv")))
+                .contains("REDIS\tRESET\tlost\tgranted\t\tplanted\t0");
 
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         matrix.print(new Report("faults", new PrintStream(printed, true, UTF_8)));
 
-        assertThat(printed.toString(UTF_8).lines())
+        assertThat(printed.toString(UTF_8).lines()).contains("| reset | 3 | 1 | 2 | 1.5 (timeout) | **1** |");
+    }
+
+    @Test
+    void theFailoverTableIsOnDiskBeforeTheRunEnds(@TempDir Path directory) throws IOException {
+        FaultMatrix matrix = new FaultMatrix(directory);
+        matrix.addLeaderChange(Contestant.ETCD_CLUSTER, Fault.LEADER_KILLED, true);
+        matrix.addLeaderChange(Contestant.ETCD_CLUSTER, Fault.ROLLING_RESTART, false);
+        for (Fault fault : List.of(Fault.LEADER_KILLED, Fault.LEADER_KILLED, Fault.ROLLING_RESTART)) {
+            matrix.add(
+                    Contestant.ETCD_CLUSTER,
+                    new Outcome(fault, false, Optional.empty(), OptionalLong.of(2_000_000_000), List.of(), 7));
+        }
+
+        assertThat(Files.readAllLines(directory.resolve("faults.md")))
                 .contains(
-                        "| reset | 1/2/3, **violations: 1** |",
-                        "| **Violations** | 1 |",
-                        "| reset | 1.5/timeout |",
-                        "| silent drop | - |");
+                        "| `etcd:`, three nodes | leader killed | yes | 2 | 0 | 2 | 2.0 (2.0) | 14 | 0 |",
+                        "| `etcd:`, three nodes | rolling restart | no | 1 | 0 | 1 | 2.0 (2.0) | 7 | 0 |");
     }
 }
