@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** All ways by which clients come to one node. */
+/** The gRPC and HTTP endpoints on which one node serves clients. */
 final class ClientEndpoints implements AutoCloseable {
     private static final Duration GOODBYE = Duration.ofSeconds(1);
     private static final int MOST_THREADS = 4;
@@ -27,7 +27,7 @@ final class ClientEndpoints implements AutoCloseable {
         this.http = http;
     }
 
-    /** Opens all of them; throws BackendUnavailableException if a port cannot be opened. */
+    /** Opens all endpoints; throws BackendUnavailableException if a port cannot be opened. */
     static ClientEndpoints open(
             ServerConfig config, ServerEngine engine, NodeSecurity protection, HttpLimits limits, NodeMetrics metrics) {
         ClientAuthenticator admission = protection.admission(engine);
@@ -53,7 +53,7 @@ final class ClientEndpoints implements AutoCloseable {
         }
     }
 
-    /** Where nodes are reached: the one that leads where its entries say, others where the settings do. */
+    /** Resolves a node's addresses: the leader's from the signature of its entries, all others from the settings. */
     private static Function<String, NodeAddress> nodes(ServerConfig config, ServerEngine engine) {
         return name -> engine.signature()
                 .map(NodeAddress::parse)

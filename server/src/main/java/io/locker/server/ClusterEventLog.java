@@ -7,30 +7,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Turns repeated looks at the cluster into one log line for each change: members, who answers, a missing leader. */
+/** Logs each change in the polled cluster status once: the members, which of them respond, and a missing leader. */
 final class ClusterEventLog {
-    /**
-     * An election or a pause of the garbage collector is over before so many looks in a row, and is worth no warning.
-     */
-    static final int LOOKS_BEFORE_WARNING = 6;
+    /** An election or a garbage collection pause lasts fewer consecutive polls than this, and causes no warning. */
+    static final int POLLS_BEFORE_WARNING = 6;
 
     private final BiConsumer<Level, String> out;
-    private final Map<String, Long> silentLooks = new HashMap<>();
+    private final Map<String, Long> silentPolls = new HashMap<>();
     private final boolean foundsAlone;
     private List<String> members = List.of();
-    private long leaderlessLooks;
+    private long leaderlessPolls;
 
     /**
-     * Makes a log that has seen nothing.
+     * Creates a log with no previous status.
      *
-     * @param foundsAlone whether the node would begin a new cluster by itself if its data directory were empty
+     * @param foundsAlone whether the node would create a new cluster by itself if its data directory were empty
      */
     ClusterEventLog(BiConsumer<Level, String> out, boolean foundsAlone) {
         this.out = out;
         this.foundsAlone = foundsAlone;
     }
 
-    /** Takes one look; {@code responding} is empty unless this node leads. */
+    /** Processes the result of one poll; {@code responding} is empty unless this node is the leader. */
     void observe(LogStatus status, List<String> responding) {
         List<String> sorted = status.members().stream().distinct().sorted().toList();
         if (!sorted.isEmpty() && !sorted.equals(members)) {
@@ -38,23 +36,25 @@ final class ClusterEventLog {
             out.accept(Level.INFO, "The list of cluster members was updated. members=" + String.join(",", members));
             warnOfSettings();
         }
-        // A node that waits to be taken in says so itself.
-        leaderlessLooks = status.leader().isEmpty() && status.waitsFor().isEmpty() ? leaderlessLooks + 1 : 0;
-        if (leaderlessLooks == LOOKS_BEFORE_WARNING) {
+        // A node that is waiting to join the cluster logs its own warning.
+        leaderlessPolls = status.leader().isEmpty() && status.waitsFor().isEmpty() ? leaderlessPolls + 1 : 0;
+        if (leaderlessPolls == POLLS_BEFORE_WARNING) {
             out.accept(
                     Level.WARNING,
                     "No leader is known; a majority of the members must be running and able to reach each other."
                             + " members=" + String.join(",", members));
         }
         if (responding.isEmpty()) {
-            silentLooks.clear();
+            silentPolls.clear();
         } else {
-            silentLooks.keySet().retainAll(members);
+            silentPolls.keySet().retainAll(members);
             members.forEach(member -> observeMember(member, responding.contains(member)));
         }
     }
 
-    /** The setting works until the node loses its disk. To refuse it would stop a cluster that serves. */
+    /**
+     * Only warns: the setting is harmless until the node loses its disk, and refusing it would stop a working cluster.
+     */
     private void warnOfSettings() {
         if (members.size() > 1 && foundsAlone) {
             out.accept(
@@ -65,19 +65,19 @@ final class ClusterEventLog {
     }
 
     private void observeMember(String member, boolean responds) {
-        long before = silentLooks.getOrDefault(member, 0L);
-        silentLooks.put(member, responds ? 0 : before + 1);
-        if (responds && before >= LOOKS_BEFORE_WARNING) {
+        long before = silentPolls.getOrDefault(member, 0L);
+        silentPolls.put(member, responds ? 0 : before + 1);
+        if (responds && before >= POLLS_BEFORE_WARNING) {
             out.accept(Level.INFO, "A member is responding again. node=" + member);
-        } else if (!responds && before + 1 == LOOKS_BEFORE_WARNING) {
+        } else if (!responds && before + 1 == POLLS_BEFORE_WARNING) {
             out.accept(Level.WARNING, "A member is not responding. node=" + member);
         }
     }
 
-    /** Returns how many members were reported as not answering, and are not back. */
+    /** Returns the number of members that were reported as unresponsive and have not recovered. */
     int unreachable() {
-        return (int) silentLooks.values().stream()
-                .filter(looks -> looks >= LOOKS_BEFORE_WARNING)
+        return (int) silentPolls.values().stream()
+                .filter(polls -> polls >= POLLS_BEFORE_WARNING)
                 .count();
     }
 }

@@ -10,7 +10,7 @@ final class DurationHistogram {
     private final AtomicLongArray counts;
     private final DoubleAdder sum = new DoubleAdder();
 
-    /** Takes the upper bounds of the buckets in seconds, in rising order. */
+    /** Creates a histogram with the given upper bucket bounds, in seconds and in ascending order. */
     DurationHistogram(double... bounds) {
         this.bounds = bounds.clone();
         counts = new AtomicLongArray(bounds.length + 1);

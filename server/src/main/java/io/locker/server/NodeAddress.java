@@ -108,10 +108,10 @@ public record NodeAddress(String host, int peerPort, int grpcPort, int httpPort)
     }
 
     /**
-     * Returns the address of a node whose name is all that is known: it has the ports of this one.
+     * Returns the addresses of a node that is known only by name, assuming that it has this node's client ports.
      *
-     * @param peer where other nodes reach it
-     * @return its address
+     * @param peer the other node's peer address
+     * @return its addresses
      */
     NodeAddress like(String peer) {
         NodeAddress other = parse(peer);

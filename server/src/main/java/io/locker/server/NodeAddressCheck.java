@@ -7,16 +7,16 @@ import java.net.Socket;
 import java.util.regex.Pattern;
 
 /**
- * Looks whether a node can be reached where it is said to be, before it takes part in a log: what it began there under
- * a name that has to be mended could not be taken back.
+ * Checks a node's configured addresses before the node joins a log, because data written under a wrong node name cannot
+ * be corrected later.
  */
 final class NodeAddressCheck {
-    /** All addresses of a machine, in the ways in which people write them. */
+    /** Matches the common spellings of the wildcard address. */
     private static final Pattern ALL = Pattern.compile("\\*|0+(\\.0+)*|\\[?[0:]*:[0:]*]?");
 
     private NodeAddressCheck() {}
 
-    /** Throws IllegalArgumentException if nobody else could reach the node by its name. */
+    /** Throws IllegalArgumentException if the host is a wildcard address, at which no other node could reach it. */
     static void checkName(String host) {
         if (ALL.matcher(host).matches()) {
             throw new IllegalArgumentException(
@@ -32,7 +32,7 @@ final class NodeAddressCheck {
     }
 
     private static void checkFree(String what, String listen, int port) {
-        // It does not listen, so nobody takes it for the node.
+        // The socket binds but does not listen, so no client mistakes it for the node.
         try (Socket tried = new Socket()) {
             tried.setReuseAddress(true);
             tried.bind(new InetSocketAddress(listen, port));

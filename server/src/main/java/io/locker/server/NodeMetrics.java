@@ -40,7 +40,7 @@ final class NodeMetrics implements FsyncListener, TableObserver {
         latest = new Sample(TableStatistics.EMPTY, 0, 0, 0);
     }
 
-    /** Takes what the node has found, and asks the file system; may block. */
+    /** Records the given statistics and the current disk space; may block. */
     void sample(TableStatistics table, int unreachable) {
         latest = new Sample(table, unreachable, data.getUsableSpace(), data.getTotalSpace());
     }

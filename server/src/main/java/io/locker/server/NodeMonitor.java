@@ -7,7 +7,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Looks at the node twice a second, on a thread of its own, for gRPC's health, the log and the metrics. */
+/** Polls the node twice a second on a dedicated thread, to update gRPC health, the event log and the metrics. */
 final class NodeMonitor implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(NodeMonitor.class.getName());
     private static final long PERIOD_MILLIS = 500;
@@ -19,7 +19,7 @@ final class NodeMonitor implements AutoCloseable {
     private final ScheduledThreadPoolExecutor executor =
             new ScheduledThreadPoolExecutor(1, NodeMonitor::daemon, new ThreadPoolExecutor.DiscardPolicy());
 
-    /** Starts to look. */
+    /** Starts polling. */
     NodeMonitor(ServerEngine engine, ClientEndpoints endpoints, NodeMetrics metrics, ServerConfig.Cluster cluster) {
         events = new ClusterEventLog(
                 LOG::log, cluster.founded() && cluster.nodes().size() == 1);
@@ -28,22 +28,22 @@ final class NodeMonitor implements AutoCloseable {
         this.metrics = metrics;
         engine.recordWaitsTo(metrics::waitEnded);
         engine.observe(metrics);
-        var unused = executor.scheduleWithFixedDelay(this::look, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-        var unusedToo = engine.ready().thenRunAsync(this::look, executor);
+        var unused = executor.scheduleWithFixedDelay(this::poll, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var unusedToo = engine.ready().thenRunAsync(this::poll, executor);
     }
 
     private static Thread daemon(Runnable task) {
         return DaemonThreads.create("locker-monitor", task);
     }
 
-    private void look() {
+    private void poll() {
         try {
             ServerStatus status = engine.status();
             endpoints.reportHealth(status.isReady());
             events.observe(status.log(), engine.log().respondingMembers());
             metrics.sample(engine.scanTable(), events.unreachable());
         } catch (RuntimeException | Error e) {
-            // The executor would swallow it, and never look again.
+            // Otherwise the executor would swallow the exception and stop polling.
             if (!executor.isShutdown()) {
                 LOG.log(System.Logger.Level.WARNING, "Could not update health and metrics.", e);
             }

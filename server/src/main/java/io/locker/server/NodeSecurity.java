@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 
-/** What protects one node while it runs: certificates, who is let in, and the record of that. */
+/** The security components of a running node: certificates, access control and the audit log. */
 final class NodeSecurity implements AutoCloseable {
     private static final String FOR_CLIENTS = "certificates for clients";
     private static final String FOR_NODES = "certificates for other nodes";
@@ -48,7 +48,7 @@ final class NodeSecurity implements AutoCloseable {
         }
     }
 
-    /** Reads the files once, and writes none; throws IllegalArgumentException if one of them is of no use. */
+    /** Reads the files once, and writes none; throws IllegalArgumentException if one of them is invalid. */
     static void checkFiles(SecurityConfig security) {
         security.clients()
                 .ifPresent(files -> ReloadingTls.open(FOR_CLIENTS, files, WatchedFiles.EVERY)
@@ -79,7 +79,7 @@ final class NodeSecurity implements AutoCloseable {
         return peers;
     }
 
-    /** Puts what decides who is let in before a server; throws IllegalArgumentException if its files cannot be read. */
+    /** Returns the authenticator for a server; throws IllegalArgumentException if its files cannot be read. */
     ClientAuthenticator admission(ConnectionAcceptor server) {
         return security.access()
                 .<ClientAuthenticator>map(files -> {
@@ -90,7 +90,7 @@ final class NodeSecurity implements AutoCloseable {
                 .orElseGet(() -> ClientAuthenticator.open(server, audit));
     }
 
-    /** Returns the names under which the node is served by HTTP: any, if everybody is asked who he is. */
+    /** Returns the host names that the node accepts over HTTP; all names if every client must authenticate. */
     AllowedHosts names(ServerConfig config) {
         if (security.access().isPresent()) {
             return AllowedHosts.any();
@@ -108,7 +108,7 @@ final class NodeSecurity implements AutoCloseable {
         return new UiSettings(security.exposure().ui(), scheme + config.self().grpc());
     }
 
-    /** Looks at no file any more, and closes the record. */
+    /** Stops polling the files, and closes the audit log. */
     @Override
     public void close() {
         closing.forEach(Runnable::run);

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  * @param limits the node's resource limits
  */
 public record ServerConfig(Path data, NodeAddress self, String listen, Cluster cluster, ServerLimits limits) {
-    /** Longer than pauses of a healthy node under load; two rounds of votes still fit into two seconds. */
+    /** Longer than the pauses of a healthy node under load, yet two election rounds still fit into two seconds. */
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
 
     /**
@@ -105,7 +105,7 @@ public record ServerConfig(Path data, NodeAddress self, String listen, Cluster c
         return new ServerConfig(data, self, listen, cluster, changed);
     }
 
-    /** Returns where a node is reached, by its name. */
+    /** Returns the addresses of the node with the given name. */
     NodeAddress node(String peer) {
         return cluster.nodes().stream()
                 .filter(node -> node.peer().equals(peer))

@@ -82,7 +82,10 @@ public final class WarmUp {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
-    /** Keeps other users of this machine out. If one of them is first, the warm-up is refused and closes the port. */
+    /**
+     * Admits only one client, to keep other local users out. If one connects first, the warm-up fails and closes its
+     * port.
+     */
     static final class FirstClientOnly implements ClientAuthenticator {
         private final ConnectionAcceptor engine;
         private final AtomicBoolean taken = new AtomicBoolean();

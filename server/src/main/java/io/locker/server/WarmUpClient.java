@@ -50,7 +50,7 @@ final class WarmUpClient implements ClientResponseObserver<Proto.Calls, Proto.Wo
     private long calls;
     private long answers;
     private long requests;
-    /** The last release that counts as answered because it was accepted. */
+    /** The latest release that the server has accepted, which counts as its response. */
     private long accepted;
 
     WarmUpClient(InetSocketAddress address, int rounds) {
@@ -81,15 +81,15 @@ final class WarmUpClient implements ClientResponseObserver<Proto.Calls, Proto.Wo
     }
 
     @Override
-    public void onNext(Proto.Words message) {
-        for (Proto.Word word : message.getWordsList()) {
-            if (word.hasReleaseAccepted()) {
-                accepted = word.getReleaseAccepted().getId();
+    public void onNext(Proto.Words frame) {
+        for (Proto.Word message : frame.getWordsList()) {
+            if (message.hasReleaseAccepted()) {
+                accepted = message.getReleaseAccepted().getId();
                 answers++;
-            } else if ((word.hasReplied() && word.getReplied().getId() != accepted) || word.hasFailed()) {
+            } else if ((message.hasReplied() && message.getReplied().getId() != accepted) || message.hasFailed()) {
                 answers++;
             }
-            if (word.getReplied().hasLock() || word.getHappened().hasLock()) {
+            if (message.getReplied().hasLock() || message.getHappened().hasLock()) {
                 grants.incrementAndGet();
             }
         }
@@ -129,12 +129,12 @@ final class WarmUpClient implements ClientResponseObserver<Proto.Calls, Proto.Wo
     }
 
     private void send(List<Command> commands) {
-        Proto.Calls.Builder message = Proto.Calls.newBuilder();
+        Proto.Calls.Builder frame = Proto.Calls.newBuilder();
         for (Command command : commands) {
             calls++;
-            message.addCalls(ServiceCallCodec.write(new ServiceCall.ExecuteCommand(calls, command, true)));
+            frame.addCalls(ServiceCallCodec.write(new ServiceCall.ExecuteCommand(calls, command, true)));
         }
-        Objects.requireNonNull(stream).onNext(message.build());
+        Objects.requireNonNull(stream).onNext(frame.build());
     }
 
     @Override

@@ -14,7 +14,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** A log that stores nothing, with one member that always leads. Like the real one, it applies on its own thread. */
+/**
+ * A log that stores nothing, whose only member is always the leader. Like the real log, it applies entries on its own
+ * thread.
+ */
 final class WarmUpLog implements ReplicatedLog {
     static final String NODE = "warm-up";
     private static final long TERM = 1;

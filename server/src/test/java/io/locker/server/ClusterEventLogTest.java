@@ -15,7 +15,7 @@ final class ClusterEventLogTest {
     private final List<String> lines = new ArrayList<>();
     private final ClusterEventLog log = new ClusterEventLog((level, line) -> lines.add(level + " " + line), false);
 
-    private void look(int times, @Nullable String leader, String... responding) {
+    private void poll(int times, @Nullable String leader, String... responding) {
         LogStatus.Term term = new LogStatus.Term(1, Optional.ofNullable(leader));
         for (int i = 0; i < times; i++) {
             log.observe(new LogStatus("a", term, List.of("b", "a", "c"), 0, Optional.empty()), List.of(responding));
@@ -23,10 +23,10 @@ final class ClusterEventLogTest {
     }
 
     @Test
-    void aMemberGetsOneLineWhenItGoesAndOneWhenItComes() {
-        look(100, "a", "a", "b");
+    void aMemberIsLoggedOnceWhenItFailsAndOnceWhenItRecovers() {
+        poll(100, "a", "a", "b");
         assertThat(log.unreachable()).isOne();
-        look(100, "a", "a", "b", "c");
+        poll(100, "a", "a", "b", "c");
 
         assertThat(log.unreachable()).isZero();
         assertThat(lines)
@@ -38,10 +38,10 @@ final class ClusterEventLogTest {
 
     @Test
     void shortPausesAndElectionsGetNoWarning() {
-        look(ClusterEventLog.LOOKS_BEFORE_WARNING - 1, "a", "a", "b");
-        look(1, "a", "a", "b", "c");
-        look(ClusterEventLog.LOOKS_BEFORE_WARNING - 1, null);
-        look(100, "b");
+        poll(ClusterEventLog.POLLS_BEFORE_WARNING - 1, "a", "a", "b");
+        poll(1, "a", "a", "b", "c");
+        poll(ClusterEventLog.POLLS_BEFORE_WARNING - 1, null);
+        poll(100, "b");
 
         assertThat(lines).containsExactly(MEMBERS);
     }
@@ -63,7 +63,7 @@ final class ClusterEventLogTest {
 
     @Test
     void aMissingLeaderGetsOneWarning() {
-        look(100, null);
+        poll(100, null);
 
         assertThat(lines).hasSize(2).last().asString().startsWith("WARNING No leader is known");
     }

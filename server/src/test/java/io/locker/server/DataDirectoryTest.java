@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whose a data directory is, and who can read it. */
+/** Tests the ownership and the file permissions of a data directory. */
 @Timeout(180)
 @Tag("one-java")
 final class DataDirectoryTest {
@@ -80,7 +80,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void aFirstStartThatFailsLeavesTheDirectoryToWhoeverStartsNext() throws Exception {
+    void aFailedFirstStartDoesNotClaimTheDirectory() throws Exception {
         Path data = folder.resolve("data");
         try (ServerSocket taken = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
@@ -101,7 +101,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void aNodeThatWaitsIsAliveAndNotReadyAndSaysWhy() throws Exception {
+    void aWaitingNodeIsAliveButNotReadyAndReportsWhy() throws Exception {
         NodeAddress self = freeAddress();
         NodeAddress missing = freeAddress();
         ServerConfig config = ServerConfig.member(folder.resolve("data"), self, List.of(self, missing));
@@ -128,7 +128,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void aNodeIsNotNamedAfterAllAddresses() {
+    void aWildcardAddressIsRefusedAsANodeName() {
         for (String host : List.of("0.0.0.0", "*", "[::]", "::", "0")) {
             NodeAddress self = new NodeAddress(host, 1, 2, 3);
             assertThatThrownBy(() -> LockerServer.start(ServerConfig.alone(folder.resolve("data"), self), open()))
@@ -139,7 +139,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void nobodyElseCanLookIntoIt() throws Exception {
+    void otherUsersCannotReadTheDirectory() throws Exception {
         Path data = Files.createDirectory(
                 folder.resolve("data"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));
@@ -158,7 +158,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void whatLiesBesideTheDataStaysReadable() throws Exception {
+    void unrelatedFilesBesideTheDataStayReadable() throws Exception {
         Path data = Files.createDirectory(
                 folder.resolve("data"),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwxr-xr-x")));

@@ -24,7 +24,7 @@ class LockerServerTest {
     }
 
     @Test
-    void servesAloneWithNothingElseSaid() throws Exception {
+    void aStandaloneNodeServesWithDefaultSettings() throws Exception {
         try (LockerServer server = LockerServer.start(ServerConfig.alone(root, freeAddress()))) {
             Await.get(server.ready());
             assertThat(server.status().serves()).isTrue();
@@ -44,7 +44,7 @@ class LockerServerTest {
         assertThatThrownBy(() -> LockerServer.start(config)).isInstanceOf(LogException.class);
     }
 
-    /** Turns bits near the beginning of each file that has entries. */
+    /** Flips bits near the beginning of each file that has entries. */
     private static void damage(Path log) throws IOException {
         try (Stream<Path> files = Files.list(log)) {
             for (Path file : files.filter(one -> one.toString().matches(".*\\.(log|sst)"))

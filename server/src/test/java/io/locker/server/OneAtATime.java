@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Marks a class of tests that needs much of the machine, as one with nodes in processes of their own does. Of all
- * these, one runs at a time, beside those that mostly wait.
+ * Marks a resource-intensive test class, such as one that runs nodes in separate processes. Only one such class runs at
+ * a time, alongside the classes that mostly wait.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The check of settings that starts no node. */
+/** Tests checking the settings without starting a node. */
 final class SettingsCheckTest {
     @TempDir
     private Path root;

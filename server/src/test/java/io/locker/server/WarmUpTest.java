@@ -11,7 +11,7 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The requests with which a node warms its code up. */
+/** Tests the requests with which a node warms up its code. */
 final class WarmUpTest {
     @Test
     void eachRoundIsGrantedAndEveryEighthHandsTheLockOver() {
@@ -19,13 +19,13 @@ final class WarmUpTest {
     }
 
     @Test
-    void itEndsWhenItsTimeIsOver() {
+    void theWarmUpStopsAtItsTimeLimit() {
         assertThat(WarmUp.run(TimeSource.system(), Duration.ofMillis(20), Integer.MAX_VALUE))
                 .isLessThan(Integer.MAX_VALUE);
     }
 
     @Test
-    void itsPortAdmitsOneClientAndNoAdministrator() {
+    void theWarmUpPortAdmitsOneClientAndNoAdministrator() {
         ScriptedServer engine = new ScriptedServer();
         ClientAuthenticator port = new WarmUp.FirstClientOnly(engine);
         Credentials anybody = new Credentials("127.0.0.1", null, null);

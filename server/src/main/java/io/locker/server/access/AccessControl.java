@@ -55,7 +55,7 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
         return new UserConnectionAcceptor(entrant);
     }
 
-    /** Where a user is received: the same place, whatever he has shown. */
+    /** The acceptor for one user's connections. It is the same for all of that user's credentials. */
     private final class UserConnectionAcceptor implements ConnectionAcceptor {
         private final AdmittedUser entrant;
 
@@ -118,7 +118,7 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
                 null);
     }
 
-    /** Returns who comes; throws NotAuthenticatedException. */
+    /** Returns the authenticated user; throws NotAuthenticatedException if there is none. */
     private Principal known(Credentials credentials) {
         try {
             return find(credentials).orElseThrow(() -> {
@@ -134,7 +134,7 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
         }
     }
 
-    /** A token says who comes, whoever has the certificate; what is shown and not known is never passed over. */
+    /** Identifies the user. A token takes precedence over a certificate, even if the token is unknown. */
     private Optional<Principal> find(Credentials credentials) {
         if (credentials.hasAuthorization()) {
             return credentials.token().flatMap(policy.value().tokens()::find);
@@ -161,7 +161,7 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
         policy.close();
     }
 
-    /** A user who is let in, by what he has shown. */
+    /** An authenticated user, with the credentials that the client presented. */
     private final class AdmittedUser implements AuthorizedConnection.ConnectedUser {
         private final Credentials credentials;
         private final Principal user;

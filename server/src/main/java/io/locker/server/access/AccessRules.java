@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  */
 final class AccessRules {
     private static final System.Logger LOG = System.getLogger(AccessRules.class.getName());
-    /** A comma with nothing behind it, a remark that is not clearly one, or quotes around it all. */
+    /** Matches a trailing comma, an ambiguous comment, or quotes around the whole text. */
     private static final Pattern MORE = Pattern.compile(",([\\s\\h]|$)|[\\s\\h]#|^([\"']).*\\2$");
 
     private static final Pattern SEVERAL = Pattern.compile("[,\\s\\h]");
@@ -62,7 +62,7 @@ final class AccessRules {
         return users;
     }
 
-    /** Reads rules; throws IllegalArgumentException, which names the line, if one of them makes no sense. */
+    /** Parses rules; throws IllegalArgumentException with the line number if a rule is invalid. */
     static AccessRules parse(String text) {
         Parser parser = new Parser();
         ConfigLineReader.each("The access rules cannot be read.", text, parser::line);
@@ -73,7 +73,7 @@ final class AccessRules {
         return directories;
     }
 
-    /** Returns the same rules with further members in their groups. */
+    /** Returns a copy of these rules with additional group members. */
     AccessRules withMembers(Map<String, Set<String>> further) {
         Map<String, Set<String>> all = new HashMap<>();
         members.forEach((group, users) -> {
@@ -88,7 +88,7 @@ final class AccessRules {
         return byUser.getOrDefault(who.name(), UserPermissions.NONE);
     }
 
-    /** Says whether a user is in a group, for tests. */
+    /** Returns whether a user is in a group. For tests. */
     boolean isMember(String group, String user) {
         return members.getOrDefault(group, Set.of()).contains(user);
     }
@@ -104,54 +104,54 @@ final class AccessRules {
         private final Set<GroupDirectorySettings> directories = new HashSet<>();
 
         void line(int number, String line) {
-            String[] words = line.split(BLANKS, 2);
-            String rest = words.length < 2 ? "" : words[1];
-            switch (words[0]) {
-                case "group" -> group(ConfigLineReader.withoutRemark(rest));
-                case "directory" -> directory(ConfigLineReader.withoutRemark(rest));
-                case "allow" -> allow(number, rest);
+            String[] fields = line.split(BLANKS, 2);
+            String arguments = fields.length < 2 ? "" : fields[1];
+            switch (fields[0]) {
+                case "group" -> group(ConfigLineReader.withoutRemark(arguments));
+                case "directory" -> directory(ConfigLineReader.withoutRemark(arguments));
+                case "allow" -> allow(number, arguments);
                 default ->
                     throw new IllegalArgumentException(
-                            "A line must begin with group, directory or allow. found=" + words[0]);
+                            "A line must begin with group, directory or allow. found=" + fields[0]);
             }
         }
 
-        private void group(String rest) {
-            String[] words = rest.split(BLANKS);
-            String name = new Principal(words[0]).name();
+        private void group(String arguments) {
+            String[] fields = arguments.split(BLANKS);
+            String name = new Principal(fields[0]).name();
             Set<String> users = members.computeIfAbsent(name, none -> new HashSet<>());
-            for (String word : List.of(words).subList(1, words.length)) {
-                users.add(new Principal(word).name());
+            for (String field : List.of(fields).subList(1, fields.length)) {
+                users.add(new Principal(field).name());
             }
         }
 
-        private void directory(String rest) {
-            List<String> words = List.of(rest.split(BLANKS));
-            if (words.size() < 2) {
+        private void directory(String arguments) {
+            List<String> fields = List.of(arguments.split(BLANKS));
+            if (fields.size() < 2) {
                 throw new IllegalArgumentException("A directory line must have the form: directory ADDRESS GROUPS.");
             }
-            List<String> groups = words.subList(1, words.size());
-            directories.add(GroupDirectorySettings.parse(words.get(0), Set.copyOf(groups)));
+            List<String> groups = fields.subList(1, fields.size());
+            directories.add(GroupDirectorySettings.parse(fields.get(0), Set.copyOf(groups)));
             groups.forEach(this::group);
         }
 
-        private void allow(int number, String rest) {
-            String[] words = rest.split(BLANKS, 3);
-            if (words.length < 2) {
+        private void allow(int number, String arguments) {
+            String[] fields = arguments.split(BLANKS, 3);
+            if (fields.length < 2) {
                 throw new IllegalArgumentException("An allow line must have the form: allow WHO VERBS NAMES.");
             }
-            String subject = words[0];
+            String subject = fields[0];
             Principal checked = new Principal(subject.startsWith("@") ? subject.substring(1) : subject);
-            String[] verbs = words[1].split(",", -1);
+            String[] verbs = fields[1].split(",", -1);
             boolean administers = verbs.length == 1 && verbs[0].equals(Permission.ADMINISTER.toString());
-            if (administers != (words.length == 2 || (administers && words[2].startsWith("#")))) {
+            if (administers != (fields.length == 2 || (administers && fields[2].startsWith("#")))) {
                 throw new IllegalArgumentException(
                         "The verbs must be followed by a name pattern, except administer, which must appear alone."
                                 + " user=" + checked);
             }
-            NamePattern names = administers ? NO_NAMES : names(number, ConfigLineReader.withoutRemark(words[2]));
-            for (String word : verbs) {
-                Permission verb = Permission.parse(word);
+            NamePattern names = administers ? NO_NAMES : names(number, ConfigLineReader.withoutRemark(fields[2]));
+            for (String field : verbs) {
+                Permission verb = Permission.parse(field);
                 if (verb == Permission.ADMINISTER && !administers) {
                     throw new IllegalArgumentException(
                             "The verb administer must not be combined with other verbs or with names.");
@@ -160,7 +160,10 @@ final class AccessRules {
             }
         }
 
-        /** Refuses what looks like more than one name, or less: such a rule would allow nobody anything. */
+        /**
+         * Parses a name pattern. Refuses text that looks like a list, a comment or a quotation, which would match no
+         * lock.
+         */
         private static NamePattern names(int number, String written) {
             if (MORE.matcher(written).find()) {
                 throw new IllegalArgumentException(

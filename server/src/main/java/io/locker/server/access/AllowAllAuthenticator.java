@@ -9,7 +9,7 @@ import io.locker.service.ServiceMessage;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets everybody in and everybody do everything; what is done to holds of others is put on record all the same. */
+/** Admits every client and permits everything, but still audits actions on other clients' holds. */
 final class AllowAllAuthenticator implements ClientAuthenticator {
     private final ConnectionAcceptor server;
     private final Audit audit;
@@ -62,13 +62,13 @@ final class AllowAllAuthenticator implements ClientAuthenticator {
 
     private record AuditedMessageSink(MessageSink client, PendingAuditEntries acts) implements MessageSink {
         @Override
-        public void deliver(List<ServiceMessage> words) {
-            for (ServiceMessage word : words) {
-                if (word instanceof ServiceMessage.Response answer) {
+        public void deliver(List<ServiceMessage> messages) {
+            for (ServiceMessage message : messages) {
+                if (message instanceof ServiceMessage.Response answer) {
                     acts.answered(answer);
                 }
             }
-            client.deliver(words);
+            client.deliver(messages);
         }
 
         @Override

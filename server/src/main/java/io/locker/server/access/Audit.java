@@ -29,7 +29,7 @@ public final class Audit implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(LOGGER);
     private static final int QUEUE = 10_000;
-    /** One break of very many shared holds must not fill the queue. */
+    /** Limits the lines for one break, so that breaking many shared holds cannot fill the queue. */
     private static final int NAMED_HOLDS = 100;
 
     private static final long FILE_BYTES = 16L << 20;
@@ -75,7 +75,7 @@ public final class Audit implements AutoCloseable {
         denials.close(now()).forEach(this::later);
     }
 
-    /** Holds were taken away, or not. Each lost hold gets a line of its own, which names its holder. */
+    /** Records a break and its outcome. Each broken hold gets its own line, which names the holder. */
     void broke(String user, Command.BreakHolds command, String outcome, List<Grant> lost) {
         if (lost.isEmpty()) {
             later(breakLine(user, command, outcome));
@@ -100,24 +100,24 @@ public final class Audit implements AutoCloseable {
                 .put("outcome", outcome);
     }
 
-    /** A session was ended by somebody else than its owner, or not. */
+    /** Records an attempt to end another user's session, and its outcome. */
     void kicked(String user, String owner, String outcome) {
         later(new AuditLine(now(), "kick", user).put("sessionOf", owner).put("outcome", outcome));
     }
 
-    /** An action that only an administrator may ask for has ended. */
+    /** Records the outcome of an administrative action. */
     void administered(String user, String what, String outcome, String why) {
         AuditLine line =
                 new AuditLine(now(), "administer", user).put("detail", what).put("outcome", outcome);
         later(why.isEmpty() ? line : line.put("why", why));
     }
 
-    /** A user wanted to do what he may not. */
+    /** Records that a user was denied a permission. */
     void denied(String user, Permission verb, String lock) {
         denied(user, verb.toString(), "lock", lock);
     }
 
-    /** Somebody was not let in. */
+    /** Records that a client was refused access. */
     void turnedAway(String user, String from, String why) {
         denied(user, why, "from", from);
     }

@@ -11,8 +11,8 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file to which lines are added. When it is full it becomes {@code file.1}, that becomes {@code file.2}, and so on;
- * the oldest is deleted. Used by one thread.
+ * An append-only file with rotation. When it is full it is renamed to {@code file.1}, the previous {@code file.1} to
+ * {@code file.2}, and so on; the oldest is deleted. Used by one thread.
  */
 final class AuditFile implements AutoCloseable {
     static final int OLDER_FILES = 7;
@@ -30,7 +30,7 @@ final class AuditFile implements AutoCloseable {
         this.full = full;
     }
 
-    /** Opens a file, which is full after so many bytes; throws IllegalArgumentException if it cannot be written. */
+    /** Opens a file that is rotated at {@code full} bytes; throws IllegalArgumentException if it cannot be written. */
     static AuditFile open(Path file, long full) {
         AuditFile opened = new AuditFile(file, full);
         try {

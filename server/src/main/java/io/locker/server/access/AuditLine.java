@@ -12,7 +12,7 @@ final class AuditLine {
         put("at", at).put("event", event).put("user", user);
     }
 
-    /** Adds a field; a text that is too long is cut, as others chose it. */
+    /** Adds a field. A long value is truncated, because it comes from a client. */
     AuditLine put(String key, String text) {
         if (out.length() > 1) {
             out.append(',');
@@ -38,7 +38,7 @@ final class AuditLine {
         out.append('"');
     }
 
-    /** Returns the line, without its end. */
+    /** Returns the line without a line terminator. */
     @Override
     public String toString() {
         return out + "}";

@@ -60,13 +60,13 @@ public final class AuthenticationTokens {
         return user.name() + ": sha256:" + hash(token);
     }
 
-    /** Reads the lines of a file; throws IllegalArgumentException, which names the line. */
+    /** Parses the token file; throws IllegalArgumentException with the number of an invalid line. */
     static AuthenticationTokens parse(String text) {
         List<Known> known = new ArrayList<>();
         ConfigLineReader.each("The tokens cannot be read.", text, (number, line) -> {
             Matcher matcher = LINE.matcher(ConfigLineReader.withoutRemark(line));
             if (!matcher.matches()) {
-                // Not shown: somebody may have written a token here instead of its hash.
+                // The message omits the line, which may contain a token instead of its hash.
                 throw new IllegalArgumentException("A line must have the form user: sha256:HEX, with 64 digits.");
             }
             known.add(new Known(new Principal(matcher.group(1)), matcher.group(2)));
@@ -74,7 +74,7 @@ public final class AuthenticationTokens {
         return new AuthenticationTokens(known);
     }
 
-    /** Returns whose token it is. Takes equally long whatever the token is, and wherever it stands. */
+    /** Returns the owner of a token. The time taken depends neither on the token nor on its position in the file. */
     Optional<Principal> find(String token) {
         byte[] hash = hash(token).getBytes(StandardCharsets.US_ASCII);
         Principal found = null;

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A connection of one user: stands between the transport and the server, checks every call, and says in the user's name
- * what passes. What is denied never reaches the server.
+ * The connection of one user, between the transport and the server. It checks the permissions for every call, and
+ * forwards allowed calls in the user's namespace. A denied call never reaches the server.
  */
 final class AuthorizedConnection implements ClientConnection, MessageSink {
     private final ConnectedUser entry;
@@ -28,21 +28,21 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Optional<ClientConnection> server = Optional.empty();
 
-    /** What a gate has to know of the user who is let in. */
+    /** The authenticated user of a connection. */
     interface ConnectedUser {
-        /** Returns who it is. */
+        /** Returns the user. */
         Principal user();
 
-        /** Returns what he may do at this moment. */
+        /** Returns the user's current permissions. */
         UserPermissions rights();
 
-        /** Returns where to put on record what is done and denied. */
+        /** Returns the audit log for the user's actions and denials. */
         Audit audit();
 
-        /** Says whether he would still be let in. */
+        /** Returns whether the user would still be admitted. */
         boolean isWelcome();
 
-        /** The line is over. */
+        /** Called when the connection has ended. */
         void left(AuthorizedConnection gate);
     }
 
@@ -59,7 +59,7 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
         return entry;
     }
 
-    /** Connects the line with the server. */
+    /** Attaches this connection to the server. */
     void open(ClientConnection clientConnection) {
         acts.connected(clientConnection);
         server = Optional.of(clientConnection);
@@ -68,7 +68,7 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
         }
     }
 
-    // What the client says.
+    // Handles calls from the client.
 
     @Override
     public void send(List<ServiceCall> calls) {
@@ -101,8 +101,8 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
             passed.add(new ServiceCall.ExecuteCommand(call.id(), command, carry.mayDefer()));
         } else if (call instanceof ServiceCall.ResumeSession resume) {
             passed.add(new ServiceCall.ResumeSession(call.id(), naming.toTable(resume.session())));
-        } else if (call instanceof ServiceCall.InspectLock look) {
-            checks.require(Permission.INSPECT, look.name().value());
+        } else if (call instanceof ServiceCall.InspectLock inspect) {
+            checks.require(Permission.INSPECT, inspect.name().value());
             passed.add(call);
         } else if (call instanceof ServiceCall.ListNames list) {
             List<ServiceCall> asked = listings.ask(list, rights);
@@ -113,22 +113,22 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
         }
     }
 
-    // What the server says.
+    // Handles messages from the server.
 
     @Override
-    public void deliver(List<ServiceMessage> words) {
+    public void deliver(List<ServiceMessage> messages) {
         UserPermissions rights = entry.rights();
-        List<ServiceMessage> told = new ArrayList<>(words.size());
-        for (ServiceMessage word : words) {
+        List<ServiceMessage> told = new ArrayList<>(messages.size());
+        for (ServiceMessage message : messages) {
             ServiceMessage.Response answer =
-                    word instanceof ServiceMessage.Response one ? listings.answered(one, rights) : null;
+                    message instanceof ServiceMessage.Response one ? listings.answered(one, rights) : null;
             if (answer != null) {
                 acts.answered(answer);
                 told.add(telling.asUserSees(answer, rights));
-            } else if (word instanceof ServiceMessage.SessionEvent happened) {
+            } else if (message instanceof ServiceMessage.SessionEvent happened) {
                 told.add(telling.asUserSees(happened));
-            } else if (word instanceof ServiceMessage.ReleaseAccepted) {
-                told.add(word);
+            } else if (message instanceof ServiceMessage.ReleaseAccepted) {
+                told.add(message);
             }
         }
         mouth.say(told);
@@ -145,7 +145,7 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
         leave();
     }
 
-    /** The user is not let in any more. */
+    /** Ends the connection because the user has lost access. */
     void turnAway(String why) {
         server.ifPresent(ClientConnection::close);
         mouth.end(new BackendUnavailableException(why, null), Optional.empty());

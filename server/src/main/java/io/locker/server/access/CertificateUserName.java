@@ -11,8 +11,8 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /**
- * The user whom a certificate names: the common name (CN) of its subject; without one, the only one of its alternative
- * names that is a URI, a DNS name or a mail address. A certificate that could mean two users means nobody.
+ * Extracts the user name from a certificate: the subject's common name (CN) or, if there is none, the single
+ * alternative name that is a URI, a DNS name or an email address. An ambiguous certificate identifies no user.
  */
 final class CertificateUserName {
     private static final int MAIL = 1;
@@ -22,7 +22,9 @@ final class CertificateUserName {
 
     private CertificateUserName() {}
 
-    /** Returns the user; throws IllegalArgumentException if there is not exactly one, or it is no name of a user. */
+    /**
+     * Returns the user; throws IllegalArgumentException unless there is exactly one name and it is a valid user name.
+     */
     static Principal user(X509Certificate certificate) {
         List<String> names = commonNames(certificate);
         if (names.isEmpty()) {

@@ -7,12 +7,12 @@ import io.locker.statemachine.Claim;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Demand;
 
-/** Says no to what a user may not do. Commands are as the table sees them, with the user's sessions in his name. */
+/** Checks commands against a user's permissions. The commands' session ids already have the user's prefix. */
 final class CommandAuthorizer {
     private final Principal user;
     private final UserPermissions rights;
 
-    /** What a user may not do, for him and for the record. */
+    /** Thrown if a command is denied. Carries the details for the client and for the audit log. */
     static final class Denied extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -60,7 +60,7 @@ final class CommandAuthorizer {
         }
     }
 
-    /** Commands that are refused here for everybody are left to the table's own check. */
+    /** Checks a command. One that no client may send is left to the table, which refuses it. */
     void check(Command command) throws Denied {
         if (command instanceof Command.Acquire acquire) {
             Permission verb = verb(acquire.claim());
@@ -69,7 +69,7 @@ final class CommandAuthorizer {
                 require(verb, other.value());
             }
         } else if (command instanceof Command.OpenSession) {
-            // Who may only look has no use for a session, and sessions are bounded.
+            // A user who may only inspect needs no session, and the number of sessions is limited.
             requireSomewhere(Permission.SHARE);
         } else if (command instanceof Command.CloseSession close) {
             if (!close.session().startsWith(user.name() + "!")) {
@@ -82,15 +82,19 @@ final class CommandAuthorizer {
         }
     }
 
-    /** Permits keep others out as an exclusive hold does, so only a shared hold of a lock with modes takes less. */
+    /**
+     * Returns the permission that a claim needs. Permits can block others like an exclusive hold, so only a shared hold
+     * without a limit needs less than ACQUIRE.
+     */
     private static Permission verb(Claim claim) {
         Demand demand = claim.demand();
         return demand.mode() == LockMode.SHARED && demand.limit() == 0 ? Permission.SHARE : Permission.ACQUIRE;
     }
 
     /**
-     * Whoever may only read a lock attaches nothing to it and does no work of others. These commands do not say which
-     * lock they are about, and the number of a claim may be used again behind one's back; so it is asked of all names.
+     * Checks the permission to attach values and to perform merged work, which SHARE does not grant. These commands
+     * name no lock, and a claim number may be reused unnoticed, so the user needs ACQUIRE on every name that it may
+     * share.
      */
     private void requireMoreThanShared() throws Denied {
         if (!rights.acquiresAllItShares()) {

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * are ignored.
  */
 public final class ConfigLineReader {
-    /** Some editors put it before everything else. */
+    /** Some editors write this character at the start of a file. */
     private static final char BYTE_ORDER_MARK = '\ufeff';
 
     private static final char ZERO_WIDTH_SPACE = '\u200b';
@@ -20,7 +20,7 @@ public final class ConfigLineReader {
 
     private ConfigLineReader() {}
 
-    /** Takes a line. */
+    /** A consumer of lines. */
     interface Taker {
         void take(int number, String line);
     }
@@ -76,13 +76,13 @@ public final class ConfigLineReader {
         return text.substring(from, to);
     }
 
-    /** Takes away what stands behind a {@code #} that has blanks around it. */
+    /** Removes a trailing comment, which begins at a {@code #} surrounded by white space. */
     static String withoutRemark(String text) {
         Matcher remark = REMARK.matcher(text);
         return remark.find() ? strip(text.substring(0, remark.start())) : text;
     }
 
-    /** Hands on the lines that say something; names the line if it is refused. */
+    /** Passes each significant line to the consumer; if that rejects a line, the exception has the line number. */
     static void each(String failure, String text, Taker taker) {
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {

@@ -34,7 +34,7 @@ public final class Credentials {
         return authorization != null;
     }
 
-    /** Returns the token; empty if something else was shown. */
+    /** Returns the token; empty if the client presented other credentials. */
     Optional<String> token() {
         String header = authorization;
         return header != null && header.toLowerCase(Locale.ROOT).startsWith(BEARER)

@@ -8,22 +8,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts what is denied. In each window the first of a kind is put down at once, for so many kinds, and the others are
- * put down as a number at its end: so there is a bound on lines however many are denied.
+ * Limits the audit lines for denials. In each time window, the first denial of a kind is logged immediately, for a
+ * limited number of kinds. All others are counted, and the counts are logged when the window ends.
  */
 final class DenialAuditLimiter {
     static final Duration WINDOW = Duration.ofMinutes(1);
 
-    /** Twice as many lines are written in one window, and one more. */
+    /** The maximum number of kinds in a window, which therefore has at most {@code 2 * KINDS + 1} lines. */
     static final int KINDS = 16;
 
     private final Map<DenialKey, LongAdder> again = new ConcurrentHashMap<>();
     private final LongAdder others = new LongAdder();
 
-    /** What is counted together. */
+    /** A kind of denial; denials with equal keys are counted together. */
     private record DenialKey(String user, String what) {}
 
-    /** Counts one; says whether it is to be put down. */
+    /** Counts a denial, and returns whether to log it immediately. */
     boolean isFirst(String user, String what) {
         DenialKey kind = new DenialKey(user, what);
         LongAdder known = again.get(kind);
@@ -38,7 +38,7 @@ final class DenialAuditLimiter {
         return before == null;
     }
 
-    /** Begins a new window; returns what there is to put down about the old one. */
+    /** Starts a new window, and returns the lines that summarize the previous one. */
     List<AuditLine> close(String at) {
         List<AuditLine> lines = new ArrayList<>();
         for (DenialKey kind : List.copyOf(again.keySet())) {
@@ -49,10 +49,11 @@ final class DenialAuditLimiter {
                         .put("times", Long.toString(count.sum())));
             }
         }
-        long rest = others.sumThenReset();
-        if (rest > 0) {
-            lines.add(
-                    new AuditLine(at, "denied again", "").put("what", "others").put("times", Long.toString(rest)));
+        long otherDenials = others.sumThenReset();
+        if (otherDenials > 0) {
+            lines.add(new AuditLine(at, "denied again", "")
+                    .put("what", "others")
+                    .put("times", Long.toString(otherDenials)));
         }
         return lines;
     }

@@ -13,26 +13,26 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists of names of which a user may see some: instead of all names of a list, those are asked for that each of his
- * rules allows, all under the number of his own call, and the answers are put together. So a list is cut off where the
- * user wants it to be, and not where it is full of names that he may not see.
+ * Lists the lock names that a user may see. One list request is replaced by a request for each of the user's name
+ * patterns, all with the original call id, and the responses are merged. Hidden names therefore do not count toward the
+ * user's limit.
  */
 final class FilteredNameListing {
-    /** Each question is answered with a page of its own. */
-    static final int MOST_QUESTIONS = 16;
+    /** The maximum number of requests for one listing; each returns a page of its own. */
+    static final int MAX_REQUESTS = 16;
 
     private final Map<Long, Listing> open = new ConcurrentHashMap<>();
 
-    /** A list that failed is told once, and kept until all its answers have come. */
+    /** A listing in progress. A failed one is reported once, and kept until all its responses have arrived. */
     private record Listing(int limit, int missing, boolean failed, TreeSet<LockName> names) {}
 
-    /** Returns what to ask in place of a call; throws LimitReachedException if that were too much. */
+    /** Returns the requests that replace a call; throws LimitReachedException if there would be too many. */
     List<ServiceCall> ask(ListNames call, UserPermissions rights) {
         List<NamePattern> patterns = rights.within(Permission.INSPECT, call.prefix());
-        if (patterns.size() > MOST_QUESTIONS) {
+        if (patterns.size() > MAX_REQUESTS) {
             throw new LimitReachedException(
                     "This user's rules have too many name patterns to list at once; use a longer prefix. rules="
-                            + patterns.size() + " limit=" + MOST_QUESTIONS);
+                            + patterns.size() + " limit=" + MAX_REQUESTS);
         }
         if (!patterns.isEmpty()) {
             open.put(call.id(), new Listing(call.limit(), patterns.size(), false, new TreeSet<>()));
@@ -44,7 +44,7 @@ final class FilteredNameListing {
         return asked;
     }
 
-    /** Takes an answer; returns what the user is told, or null if there is nothing to tell (yet). */
+    /** Processes a response; returns the response for the user, or null if there is none to send now. */
     ServiceMessage.@Nullable Response answered(ServiceMessage.Response answer, UserPermissions rights) {
         Listing before = open.remove(answer.id());
         if (before == null) {

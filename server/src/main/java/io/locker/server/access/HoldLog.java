@@ -46,7 +46,10 @@ public final class HoldLog implements TableObserver, AutoCloseable {
             DaemonThreads.factory("locker-hold-log"),
             (task, executor) -> dropped.incrementAndGet());
 
-    /** The table has forgotten a hold when its end is seen. Sorted, so that the claims of a session lie together. */
+    /**
+     * The current holds, because the table no longer has a hold when its end is observed. Sorted, so that the claims of
+     * a session are adjacent.
+     */
     private final NavigableMap<ClaimId, Map<LockName, Grant>> holds = new TreeMap<>();
 
     /**

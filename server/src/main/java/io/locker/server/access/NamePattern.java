@@ -4,22 +4,22 @@ import io.locker.api.LockName;
 import java.util.Optional;
 
 /**
- * Which names a rule is about: one name, or with a star at the end all that begin alike. Compared character by
- * character, as names are.
+ * The lock names to which a rule applies: one name or, with a trailing star, all names with a prefix. Like names,
+ * patterns are compared character by character.
  *
- * @param text the name or what names begin with
- * @param open true if more may follow
+ * @param text the name or the prefix
+ * @param open true if the text is a prefix
  */
 record NamePattern(String text, boolean open) {
 
-    /** Reads {@code orders/42} or {@code orders/*}; throws IllegalArgumentException if no name can be meant. */
+    /** Parses {@code orders/42} or {@code orders/*}; throws IllegalArgumentException if no valid name can match. */
     static NamePattern parse(String written) {
         boolean open = written.endsWith("*");
         String text = open ? written.substring(0, written.length() - 1) : written;
         if (text.contains("*")) {
             throw new IllegalArgumentException("A star is allowed only at the end of a name. names=" + written);
         }
-        // What begins a name may end with a blank, which a name does not.
+        // A prefix may end with a space, but a name may not.
         LockName checked = new LockName(open ? text + "x" : text);
         return new NamePattern(checked.value().substring(0, text.length()), open);
     }
@@ -28,12 +28,12 @@ record NamePattern(String text, boolean open) {
         return open ? name.startsWith(text) : name.equals(text);
     }
 
-    /** Says whether all that the other one matches is matched by this one. */
+    /** Returns whether this pattern matches every name that the other one matches. */
     boolean covers(NamePattern other) {
         return open ? other.text.startsWith(text) : equals(other);
     }
 
-    /** Returns which of its names begin like this; empty if none can. */
+    /** Returns this pattern restricted to names with the given prefix; empty if no such name can match. */
     Optional<NamePattern> within(String prefix) {
         if (text.startsWith(prefix)) {
             return Optional.of(this);

@@ -12,7 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user does to holds of others: put on record once it is known what came of it, and at the latest at the end.
+ * A user's pending actions on other users' holds. Each is audited when its outcome is known, or when the connection
+ * ends.
  */
 final class PendingAuditEntries {
     private final String user;
@@ -25,12 +26,12 @@ final class PendingAuditEntries {
         this.audit = audit;
     }
 
-    /** Takes the connection that knows who lost a hold, before any call is sent on it. */
+    /** Sets the connection that reports the broken holds. Must be called before any call is sent. */
     void connected(ClientConnection connection) {
         server = connection;
     }
 
-    /** A call is passed on. Whoever closes a session names his own without its owner. */
+    /** Records a forwarded call if it needs auditing. The id of the caller's own session has no owner prefix. */
     void begin(long id, Command command) {
         boolean kicks = command instanceof Command.CloseSession close
                 && !SessionNamespace.ownerOf(close.session()).isEmpty()
@@ -40,7 +41,7 @@ final class PendingAuditEntries {
         }
     }
 
-    /** A call was answered. */
+    /** Audits the outcome of a call that has received its response. */
     void answered(ServiceMessage.Response answer) {
         Command command = open.isEmpty() ? null : open.remove(answer.id());
         if (command != null) {
@@ -58,7 +59,7 @@ final class PendingAuditEntries {
         return done ? "done" : "nothing to do";
     }
 
-    /** The line is over; nobody knows what came of what is open. */
+    /** Called when the connection ends; audits all pending actions with an unknown outcome. */
     void end() {
         open.keySet().forEach(id -> {
             Command command = open.remove(id);

@@ -27,14 +27,14 @@ public enum Permission {
     }
 
     /** Parses the result of {@link #toString}; throws IllegalArgumentException for anything else. */
-    static Permission parse(String word) {
+    static Permission parse(String text) {
         for (Permission verb : values()) {
-            if (verb.toString().equals(word)) {
+            if (verb.toString().equals(text)) {
                 return verb;
             }
         }
         throw new IllegalArgumentException(
-                "The verb must be acquire, share, inspect, break or administer. verb=" + word);
+                "The verb must be acquire, share, inspect, break or administer. verb=" + text);
     }
 
     /** Returns the verb as it is written in rules. */

@@ -11,20 +11,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** The rules and tokens in force: what the files say, with the members that directories have for their groups. */
+/** Maintains the current rules and tokens: the contents of the files, plus the group members from directories. */
 final class PolicyWatcher implements AutoCloseable {
     private final WatchedFiles<Policy> files;
     private final Runnable onChange;
-    /** Held while the files are taken over, which may wait for a directory. Taken before the other lock. */
+    /** Held while the files are loaded, which may wait for a directory. Acquired before {@code resolving}. */
     private final ReentrantLock loading = new ReentrantLock();
-    /** Held while the policy is put together, without I/O. */
+    /** Held while the policy is assembled, which does no I/O. */
     private final ReentrantLock resolving = new ReentrantLock();
 
     private volatile Loaded loaded;
     private volatile Policy current;
     private volatile boolean closed;
 
-    /** Rules and tokens that belong together. */
+    /** A consistent pair of rules and tokens. */
     record Policy(AccessRules rules, AuthenticationTokens tokens) {
 
         static Policy of(List<byte[]> contents) {
@@ -34,10 +34,10 @@ final class PolicyWatcher implements AutoCloseable {
         }
     }
 
-    /** What the files say, with a cache for each directory that they name. */
+    /** The contents of the files, with a cache for each directory that they name. */
     private record Loaded(Policy written, Map<GroupDirectorySettings, GroupCache> caches) {}
 
-    /** Reads the files and asks their directories; throws IllegalArgumentException if a file cannot be read. */
+    /** Reads the files and queries their directories; throws IllegalArgumentException if a file cannot be read. */
     PolicyWatcher(AccessFiles access, Duration every, Runnable onChange) {
         this.onChange = onChange;
         files = open(access, every);
@@ -47,7 +47,7 @@ final class PolicyWatcher implements AutoCloseable {
         load();
     }
 
-    /** Reads the files, and asks no directory; throws IllegalArgumentException if they cannot be read. */
+    /** Reads the files without querying a directory; throws IllegalArgumentException if they cannot be read. */
     static WatchedFiles<Policy> open(AccessFiles access, Duration every) {
         List<Path> paths = new ArrayList<>(List.of(access.rules()));
         access.tokens().ifPresent(paths::add);
@@ -58,7 +58,7 @@ final class PolicyWatcher implements AutoCloseable {
         return current;
     }
 
-    /** New directories are asked before new rules count, so that a group can move without cutting off its members. */
+    /** Queries new directories before new rules apply, so that members keep their access when a group moves. */
     private void load() {
         loading.lock();
         try {

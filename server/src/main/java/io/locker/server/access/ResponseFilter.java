@@ -9,9 +9,11 @@ import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.Reply;
 import java.util.List;
 
-/** What the server says as one user is to hear it: his own sessions under his own names, and no locks of others. */
+/**
+ * Filters the server's messages for one user: removes the prefix from its own sessions, and hides locks it may not see.
+ */
 final class ResponseFilter {
-    /** In place of a name that the user may not see. */
+    /** The placeholder for a name that the user may not see. */
     static final LockName HIDDEN = new LockName("(hidden)");
 
     private final SessionNamespace naming;
@@ -35,15 +37,18 @@ final class ResponseFilter {
                     .toList();
             return new ServiceMessage.SessionResumed(resumed.id(), resumed.alive(), standings);
         }
-        if (answer instanceof ServiceMessage.LockInspected looked) {
+        if (answer instanceof ServiceMessage.LockInspected inspected) {
             String document =
-                    LockDocumentCodec.renamed(looked.document(), claim -> shown(claim, rights), naming::toUser);
-            return new ServiceMessage.LockInspected(looked.id(), document, looked.waiting(), looked.now());
+                    LockDocumentCodec.renamed(inspected.document(), claim -> shown(claim, rights), naming::toUser);
+            return new ServiceMessage.LockInspected(inspected.id(), document, inspected.waiting(), inspected.now());
         }
         return answer;
     }
 
-    /** With which other locks somebody else holds this one together is told only as far as the user may see those. */
+    /**
+     * Returns a claim as the user may see it. Another user's multi-lock claim lists only the locks that this user may
+     * inspect.
+     */
     private Claim shown(Claim claim, UserPermissions rights) {
         Claim out = naming.toUser(claim);
         if (naming.isOwn(claim.id()) || claim.together().isEmpty()) {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Lets several threads speak to one sink, one after the other, without holding any of them up. */
+/** Lets several threads send to one sink, one at a time, without blocking any of them. */
 final class SerialMessageSender {
     private final MessageSink sink;
     private final SerialQueue<Runnable> queue = new SerialQueue<>(Runnable::run, () -> {});
@@ -18,11 +18,11 @@ final class SerialMessageSender {
         this.sink = sink;
     }
 
-    void say(List<ServiceMessage> words) {
-        if (!words.isEmpty()) {
+    void say(List<ServiceMessage> messages) {
+        if (!messages.isEmpty()) {
             queue.add(() -> {
                 if (!ended.get()) {
-                    sink.deliver(words);
+                    sink.deliver(messages);
                 }
             });
             queue.work();
@@ -38,7 +38,7 @@ final class SerialMessageSender {
         queue.work();
     }
 
-    /** Nothing is said any more. */
+    /** Stops sending messages. */
     void close() {
         ended.set(true);
     }

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The names of one user's sessions and actors: the table knows them as {@code user!id}, the user himself as {@code id}.
- * So a user cannot name a session of another one, whatever he knows about it, and all nodes agree about that without
- * anything to keep. What others see of a session has the user's name in front, which was proved.
+ * The namespace of one user's sessions and actors: the table knows them as {@code user!id}, and the user as {@code id}.
+ * A user therefore cannot refer to another user's session, even if it knows the id, and all nodes enforce this without
+ * keeping any state. Other users see a session with its owner's authenticated name as a prefix.
  */
 final class SessionNamespace {
     private static final char MARK = '!';
@@ -30,17 +30,17 @@ final class SessionNamespace {
         prefix = user.name() + MARK;
     }
 
-    /** Says whether an id is that of a session as others see it. */
+    /** Returns whether a session id has an owner prefix, as other users see it. */
     static boolean isForeign(String session) {
         return session.indexOf(MARK) >= 0;
     }
 
-    /** Returns whose session it is, by its id as others see it. */
+    /** Returns the owner named in the prefix of a session id. */
     static String ownerOf(String session) {
         return session.substring(0, Math.max(0, session.indexOf(MARK)));
     }
 
-    /** Returns what the table calls a session of this user; throws NotPermittedException if it cannot be one. */
+    /** Returns the table's id for a session of this user; throws NotPermittedException if the id is not allowed. */
     String toTable(String session) {
         String known = sessions.get(session);
         if (known != null) {
@@ -76,21 +76,21 @@ final class SessionNamespace {
                 toTable(claim.id()), claim.demand(), toTable(claim.origin()), claim.payload(), claim.together());
     }
 
-    /** An actor of another user must not be waited for as if it were this one's. */
+    /** Prefixes the actor, so that deadlock detection does not confuse it with another user's actor. */
     private ClaimOrigin toTable(ClaimOrigin origin) {
         return origin.actor().isEmpty()
                 ? origin
                 : new ClaimOrigin(origin.holder(), origin.purpose(), prefix + origin.actor());
     }
 
-    /** Results are for claims of anybody. */
+    /** Translates the ids of merged results, which may belong to the claims of any user. */
     private SortedMap<ClaimId, String> toTable(Map<ClaimId, String> results) {
         SortedMap<ClaimId, String> named = new TreeMap<>();
         results.forEach((id, result) -> named.put(isForeign(id.session()) ? id : toTable(id), result));
         return named;
     }
 
-    /** Returns a command of this user's as the table is to see it. */
+    /** Translates a command of this user into the table's namespace. */
     Command toTable(Command command) {
         return command.dispatch(new CommandTranslator());
     }
@@ -135,7 +135,7 @@ final class SessionNamespace {
             return new Command.Heartbeat(toTable(command.session()));
         }
 
-        /** Whoever may end sessions of others names them as he sees them. */
+        /** An administrator names another user's session with its owner prefix, so that id is left unchanged. */
         @Override
         public Command closeSession(Command.CloseSession command) {
             return isForeign(command.session()) ? command : new Command.CloseSession(toTable(command.session()));
@@ -200,7 +200,7 @@ final class SessionNamespace {
                     toTable(command.request()), toTable(command.claim()), command.text(), command.keep());
         }
 
-        /** Who does it is what was proved; what was said stands behind it. */
+        /** Names the authenticated user as the breaker, followed by the name that the client supplied. */
         @Override
         public Command breakHolds(Command.BreakHolds command) {
             String said = command.by();

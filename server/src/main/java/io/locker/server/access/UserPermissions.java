@@ -5,9 +5,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What one user may do, by his own name and by all his groups together. */
+/** The permissions of one user, whether granted directly or through a group. */
 final class UserPermissions {
-    /** Those of a user whom no rule names. */
+    /** The permissions of a user that no rule names. */
     static final UserPermissions NONE = new UserPermissions(Map.of());
 
     private final Map<Permission, List<NamePattern>> allowed;
@@ -16,7 +16,7 @@ final class UserPermissions {
         this.allowed = allowed;
     }
 
-    /** Puts rights together, in any order. */
+    /** Collects permissions in any order. */
     static final class Builder {
         private final Map<Permission, List<NamePattern>> allowed = new EnumMap<>(Permission.class);
 
@@ -32,7 +32,7 @@ final class UserPermissions {
             return new UserPermissions(copy);
         }
 
-        /** Leaves out what others cover, so that no name is matched twice. */
+        /** Removes patterns that other patterns cover, so that no name is matched twice. */
         private static List<NamePattern> widest(List<NamePattern> names) {
             List<NamePattern> all = names.stream().distinct().toList();
             return all.stream()
@@ -41,12 +41,12 @@ final class UserPermissions {
         }
     }
 
-    /** Says whether there is nothing at all that the user may do. */
+    /** Returns whether the user has no permissions at all. */
     boolean isNone() {
         return allowed.isEmpty();
     }
 
-    /** Says whether there is any name with which the user may do this. */
+    /** Returns whether the user has the given permission for at least one name. */
     boolean mayAnywhere(Permission verb) {
         return allowed.containsKey(verb);
     }
@@ -60,13 +60,13 @@ final class UserPermissions {
         return false;
     }
 
-    /** Says whether the user may acquire whatever he may share, so that nothing has to be told apart. */
+    /** Returns whether the user may acquire every name that it may share, so that no check per lock is needed. */
     boolean acquiresAllItShares() {
         return names(Permission.SHARE).stream()
                 .allMatch(shared -> names(Permission.ACQUIRE).stream().anyMatch(names -> names.covers(shared)));
     }
 
-    /** Returns the names with which the user may do this and that begin in some way; no name is in two of them. */
+    /** Returns disjoint patterns for the names with the given prefix for which the user has the permission. */
     List<NamePattern> within(Permission verb, String prefix) {
         return names(verb).stream()
                 .flatMap(names -> names.within(prefix).stream())

@@ -13,16 +13,16 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 
-/** What happens, one line each, on the standard error: as text, or as JSON for programs. */
+/** Formats each log record as one line on standard error, as text or as JSON. */
 final class ConsoleLogFormatter extends Formatter {
     private static final int CONTROL = 0x20;
 
-    /** Loggers that nobody holds are forgotten with their levels. */
+    /** A strong reference, because an unreferenced logger is garbage collected and loses its level. */
     private static final Logger OURS = Logger.getLogger("io.locker");
 
     /**
-     * What warns at every start: the transport between nodes of its ports, the engine of having no snapshot yet, and
-     * Protobuf of the engine's old generated code, which only other nodes can reach.
+     * Loggers that warn at every start: the peer transport about its ports, SOFAJRaft about having no snapshot yet, and
+     * Protobuf about SOFAJRaft's old generated code, which only other nodes can reach.
      */
     private static final List<Logger> CHATTY = Stream.of(
                     "com.alipay.sofa.common.log",
@@ -37,7 +37,7 @@ final class ConsoleLogFormatter extends Formatter {
         this.json = json;
     }
 
-    /** From now on everything is written so. What the libraries say is of interest only when it is a warning. */
+    /** Installs this format for all logging. Libraries log only at warning level or above. */
     static void begin(boolean json) {
         System.setProperty("sofa.middleware.log.internal.level", "ERROR");
         LogManager.getLogManager().reset();
@@ -48,7 +48,7 @@ final class ConsoleLogFormatter extends Formatter {
             handler.setFilter(new LibraryLogFilter(TimeSource.system()::nanos));
         }
         Logger root = Logger.getLogger("");
-        root.addHandler(OutOfMemoryExit.begin()); // before the other, which needs memory
+        root.addHandler(OutOfMemoryExit.begin()); // first, because the console handler needs memory
         root.addHandler(handler);
         root.setLevel(Level.WARNING);
         OURS.setLevel(Level.INFO);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps libraries from flooding the log. SOFAJRaft and its transport report each attempt to reach a node that is down,
- * many times a second; the node says that once, in its own words. Any other message passes once in ten minutes.
+ * many times a second; the node logs that once itself. Any other message passes once in ten minutes.
  */
 final class LibraryLogFilter implements Filter {
     static final Duration REPEAT_AFTER = Duration.ofMinutes(10);
@@ -26,7 +26,7 @@ final class LibraryLogFilter implements Filter {
     private static final String TRANSPORT = "com.alipay.sofa.common.log";
     private static final Pattern NUMBER = Pattern.compile("0x\\p{XDigit}+|[0-9]+");
 
-    /** What SOFAJRaft 1.4 says of a node that is down, and in a normal start or election. */
+    /** The messages that SOFAJRaft 1.4 logs about a node that is down, and during a normal start or election. */
     private static final Pattern ROUTINE = Pattern.compile(String.join(
             "|",
             "^Fail to (connect|init sending channel|start replicator|add a replicator)",
@@ -45,7 +45,7 @@ final class LibraryLogFilter implements Filter {
 
     private record Repeats(long shownAt, long suppressed) {}
 
-    /** Takes the monotonic clock. */
+    /** Creates a filter that uses the given monotonic clock. */
     LibraryLogFilter(LongSupplier nanos) {
         this.nanos = nanos;
     }
@@ -67,7 +67,7 @@ final class LibraryLogFilter implements Filter {
                 && ROUTINE.matcher(message).find()) {
             return false;
         }
-        // A checked exception comes from the network or the disk, and its text says all. A bug keeps its stack trace.
+        // A checked exception comes from the network or the disk, so its message suffices. A bug keeps its stack trace.
         if (cause instanceof Exception && !(cause instanceof RuntimeException)) {
             message += " cause=\"" + cause + '"';
             entry.setThrown(null);
@@ -78,7 +78,7 @@ final class LibraryLogFilter implements Filter {
         return suppressed.isPresent();
     }
 
-    /** An unknown host and a refused certificate are not among these: they need somebody who mends them. */
+    /** Returns false for an unknown host or a rejected certificate, because an operator must fix those. */
     private static boolean isPeerDown(@Nullable Throwable cause) {
         return cause instanceof ConnectException
                 || cause instanceof NoRouteToHostException
@@ -93,7 +93,7 @@ final class LibraryLogFilter implements Filter {
         return cause;
     }
 
-    /** Returns how many messages of this kind were left out before this one; empty if it is left out too. */
+    /** Returns how many messages of this kind were suppressed before this one; empty if this one is suppressed too. */
     private synchronized OptionalLong admit(String kind) {
         long now = nanos.getAsLong();
         Repeats before = repeats.get(kind);

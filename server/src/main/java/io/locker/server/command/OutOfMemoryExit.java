@@ -12,15 +12,15 @@ import java.util.logging.LogRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the process when its memory is used up. Whichever thread was refused some has left undone what others wait for,
- * so the node would hang, answer nothing and never end. What it has told is on the disk.
+ * Exits the process when it runs out of memory. The thread that got the error has left work unfinished that others wait
+ * for, so the node would otherwise hang forever without responding. Everything that it has acknowledged is on disk.
  *
- * <p>Java does the same by itself when it is started with {@code -XX:+ExitOnOutOfMemoryError}, as the command does;
- * this is for those who start it otherwise. A thread that dies tells it, libraries log what they catch, and one thread
- * tries again and again whether there is memory left.
+ * <p>The JVM does the same with {@code -XX:+ExitOnOutOfMemoryError}, which the {@code locker} command sets; this class
+ * covers other ways of starting a node. It detects the error in three ways: as an uncaught exception, in a library's
+ * log record, and with a thread that regularly tries to allocate memory.
  */
 final class OutOfMemoryExit extends Handler implements Thread.UncaughtExceptionHandler {
-    /** As Java's own option has it. */
+    /** The exit code that the JVM's own option uses. */
     static final int NO_MEMORY = 3;
 
     private static final System.Logger LOG = System.getLogger(OutOfMemoryExit.class.getName());
@@ -29,18 +29,18 @@ final class OutOfMemoryExit extends Handler implements Thread.UncaughtExceptionH
     private static final int PROBE_BYTES = 32 << 10;
     private static final long PAUSE_MILLIS = 1_000;
 
-    /** Made while there is memory. */
+    /** Allocated in advance, while memory is available. */
     private final byte[] sentence = ("locker server: The node is out of memory and is exiting; increase the heap"
                     + " size with LOCKER_JAVA_OPTIONS=-Xmx... heapBytes="
                     + Runtime.getRuntime().maxMemory() + "\n")
             .getBytes(StandardCharsets.UTF_8);
 
-    /** Seen by others, as far as a compiler knows: it would leave out what nobody can look at. */
+    /** Keeps the allocated arrays reachable, so that the JIT compiler cannot optimize the allocations away. */
     private final AtomicReferenceArray<byte @Nullable []> probed = new AtomicReferenceArray<>(PROBES);
 
     private final FileOutputStream error = new FileOutputStream(FileDescriptor.err);
 
-    /** Looks after this process from now on, as a handler of all that is logged. */
+    /** Starts monitoring this process, and returns the handler that must receive all log records. */
     static OutOfMemoryExit begin() {
         OutOfMemoryExit watch = new OutOfMemoryExit();
         Thread.setDefaultUncaughtExceptionHandler(watch);
@@ -66,7 +66,7 @@ final class OutOfMemoryExit extends Handler implements Thread.UncaughtExceptionH
         }
     }
 
-    private void look(@Nullable Throwable failure) {
+    private void exitIfOutOfMemory(@Nullable Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < DEEPEST; depth++) {
             if (cause instanceof OutOfMemoryError) {
@@ -80,7 +80,7 @@ final class OutOfMemoryExit extends Handler implements Thread.UncaughtExceptionH
         try {
             error.write(sentence);
         } catch (IOException | Error e) {
-            // There is nobody left to tell.
+            // The process is exiting, so the failure cannot be reported.
         } finally {
             Runtime.getRuntime().halt(NO_MEMORY);
         }
@@ -88,13 +88,13 @@ final class OutOfMemoryExit extends Handler implements Thread.UncaughtExceptionH
 
     @Override
     public void uncaughtException(Thread thread, Throwable failure) {
-        look(failure);
+        exitIfOutOfMemory(failure);
         LOG.log(Level.ERROR, "A thread ended with an uncaught exception. thread=" + thread.getName(), failure);
     }
 
     @Override
     public void publish(LogRecord entry) {
-        look(entry.getThrown());
+        exitIfOutOfMemory(entry.getThrown());
     }
 
     @Override

@@ -8,21 +8,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** {@code locker server restore FILE}: makes the data of a node of a new cluster from a back-up. */
+/** The command {@code locker server restore FILE}, which creates the data of a new cluster's node from a back-up. */
 final class RestoreCommand {
     private RestoreCommand() {}
 
-    /** Does it; the first word is the file, the others are settings of the node. */
-    static int run(List<String> words, Map<String, String> environment, PrintStream out) {
+    /** Runs the command; the first argument is the file, and the others are the node's settings. */
+    static int run(List<String> args, Map<String, String> environment, PrintStream out) {
         ServerConfig config;
         Path file;
         try {
-            if (words.isEmpty() || words.get(0).startsWith("--")) {
+            if (args.isEmpty() || args.get(0).startsWith("--")) {
                 throw new SettingException(
                         "A back-up file must be specified. Usage: locker server restore FILE --cluster NAME ...");
             }
-            file = Path.of(words.get(0));
-            Settings settings = Settings.read(words.subList(1, words.size()), environment);
+            file = Path.of(args.get(0));
+            Settings settings = Settings.read(args.subList(1, args.size()), environment);
             ConsoleLogFormatter.begin(false);
             settings.required(Setting.CLUSTER);
             if (settings.isOn(Setting.JOIN)) {

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Makes of settings how a node is protected. */
+/** Builds a node's security configuration from its settings. */
 final class SecurityConfigReader {
     private static final Pattern HOST = Pattern.compile("(\\*\\.)?[\\p{L}\\p{N}._-]+");
 
@@ -22,7 +22,7 @@ final class SecurityConfigReader {
         this.settings = settings;
     }
 
-    /** Throws {@link SettingException} if something makes no sense. */
+    /** Returns the configuration; throws {@link SettingException} if a setting is invalid. */
     SecurityConfig security() {
         Optional<Path> tokens = file(Setting.ACCESS_TOKENS);
         Optional<AccessFiles> access = file(Setting.ACCESS_RULES).map(rules -> new AccessFiles(rules, tokens));
@@ -94,7 +94,10 @@ final class SecurityConfigReader {
                 : Optional.empty();
     }
 
-    /** Half of it is worse than nothing, as somebody believes in it. */
+    /**
+     * Returns whether any TLS file is set. A partial setup is then refused, because it would give a false sense of
+     * security.
+     */
     private boolean together(Setting certificate, Setting key, Optional<Path> trusted) {
         return file(certificate).isPresent() || file(key).isPresent() || trusted.isPresent();
     }

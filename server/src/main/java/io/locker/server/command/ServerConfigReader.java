@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Makes of settings what a node has to know. */
+/** Builds a node's configuration from its settings. */
 final class ServerConfigReader {
     private static final int MOST_NODES = 7;
     private static final int MOST_PORT = 65_535;
@@ -29,14 +29,14 @@ final class ServerConfigReader {
         this.environment = environment;
     }
 
-    /** Throws {@link SettingException} if something makes no sense. */
+    /** Returns the configuration; throws {@link SettingException} if a setting is invalid. */
     ServerConfig config() {
         NodeAddress self = self();
         String listen = settings.text(Setting.LISTEN).orElse(self.host());
         return new ServerConfig(data(), self, listen, cluster(self), ServerLimits.defaults());
     }
 
-    /** Throws {@link SettingException} if something makes no sense. */
+    /** Returns the HTTP limits; throws {@link SettingException} if a setting is invalid. */
     HttpLimits httpLimits() {
         return HttpLimits.defaults()
                 .withTimeouts(httpTimeout(Setting.HTTP_MAX_WAIT), httpTimeout(Setting.HTTP_IDLE_TIMEOUT));
@@ -98,8 +98,8 @@ final class ServerConfigReader {
     }
 
     /**
-     * Versions up to 0.1 took the setting as it stands, and kept their log in a directory that has quotes, a remark or
-     * a {@code ~} in its name. To begin an empty one beside it would grant what is held there.
+     * Versions up to 0.1 used the setting literally, and kept their log in a directory with quotes, a comment or a
+     * {@code ~} in its name. Starting an empty log beside it would grant locks that are still held there.
      */
     private void checkLiteral(String written, Path meant) {
         Path literal;

@@ -26,9 +26,9 @@ public final class ServerMain {
     static final int UNAVAILABLE = 69;
     private static final int FAILED = 70;
     static final int MISCONFIGURED = 78;
-    /** Sooner than those who told it kill it. */
+    /** Short enough that the node exits before a service manager kills it. */
     private static final Duration STOPS_WITHIN = Duration.ofSeconds(12);
-    /** Counted from the start of the program, which is to be ready within three seconds. */
+    /** Measured from the start of the program, which must be ready within three seconds. */
     private static final Duration WARM_UP_AWAITED = Duration.ofMillis(2_700);
 
     private static final System.Logger LOG = System.getLogger(ServerMain.class.getName());
@@ -39,28 +39,28 @@ public final class ServerMain {
     /**
      * Runs a node.
      *
-     * @param words the command-line arguments
+     * @param args the command-line arguments
      */
-    public static void main(String[] words) {
+    public static void main(String[] args) {
         int code = FAILED;
         try {
-            code = run(List.of(words), System.getenv(), System.out);
+            code = run(List.of(args), System.getenv(), System.out);
         } catch (RuntimeException | Error e) {
             LOG.log(System.Logger.Level.ERROR, "The node failed.", e);
         }
-        // In any case: threads of the engine would keep a process that does nothing any more.
+        // Always exit explicitly, or the engine's threads would keep an idle process alive.
         System.exit(code);
     }
 
-    private static int run(List<String> words, Map<String, String> environment, PrintStream out) {
-        if (words.contains("--help") || words.contains("-h")) {
+    private static int run(List<String> args, Map<String, String> environment, PrintStream out) {
+        if (args.contains("--help") || args.contains("-h")) {
             out.print(SettingsHelp.text());
             return 0;
         }
-        if (!words.isEmpty() && words.get(0).equals("restore")) {
-            return RestoreCommand.run(words.subList(1, words.size()), environment, out);
+        if (!args.isEmpty() && args.get(0).equals("restore")) {
+            return RestoreCommand.run(args.subList(1, args.size()), environment, out);
         }
-        boolean checksOnly = !words.isEmpty() && words.get(0).equals("check");
+        boolean checksOnly = !args.isEmpty() && args.get(0).equals("check");
         long readyBy = TimeSource.system().nanos() + WARM_UP_AWAITED.toNanos();
         boolean warmUp;
         boolean logHolds;
@@ -68,7 +68,7 @@ public final class ServerMain {
         SecurityConfig security;
         HttpLimits httpLimits;
         try {
-            Settings settings = Settings.read(words.subList(checksOnly ? 1 : 0, words.size()), environment);
+            Settings settings = Settings.read(args.subList(checksOnly ? 1 : 0, args.size()), environment);
             ConsoleLogFormatter.begin(isJson(settings));
             settings.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
             ServerConfigReader reader = new ServerConfigReader(settings, environment);
@@ -90,7 +90,7 @@ public final class ServerMain {
                 server.logHolds(line -> HOLDS.log(System.Logger.Level.INFO, line));
             }
             if (warmUp) {
-                // The node serves meanwhile, and a warm-up that is late goes on beside it.
+                // The node is already serving, and a warm-up that takes longer continues in the background.
                 boolean unused = TimeSource.system().await(readyBy, WarmUp.start(TimeSource.system()));
             }
             return serve(server, config, out);
@@ -129,7 +129,9 @@ public final class ServerMain {
         return end(FAILED, why);
     }
 
-    /** Whatever hangs in a node, the process ends when it is told to: what was confirmed is on the disk. */
+    /**
+     * Stops the node within the time limit even if it hangs. This is safe, because acknowledged entries are on disk.
+     */
     static void stop(Runnable close, Duration within) {
         Thread closing = DaemonThreads.start("locker-close", close);
         try {

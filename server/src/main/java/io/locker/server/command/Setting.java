@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What can be set, in the order in which people read it. */
+/** The server's settings, in the order in which the help lists them. */
 enum Setting {
     DATA(
             "DIR",
@@ -89,22 +89,22 @@ enum Setting {
         this.meaning = meaning;
     }
 
-    /** As in a file, and after two dashes. */
+    /** Returns the name used in a settings file and, after two dashes, on the command line. */
     String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** As a variable of the environment. */
+    /** Returns the name of the environment variable. */
     String variable() {
         return VARIABLES + name();
     }
 
-    /** What stands for the value in texts for people. */
+    /** Returns the placeholder for the value in help texts. */
     String value() {
         return value;
     }
 
-    /** What it is unless set; empty if the meaning says it. */
+    /** Returns the default value; empty if the description explains it. */
     String usual() {
         return usual;
     }

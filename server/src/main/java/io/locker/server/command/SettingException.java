@@ -1,6 +1,6 @@
 package io.locker.server.command;
 
-/** A setting makes no sense. The message is for whoever made it. */
+/** Thrown if a setting is invalid. The message is addressed to the operator. */
 final class SettingException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

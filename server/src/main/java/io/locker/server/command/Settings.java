@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What was set, and where: on the command line, in the environment, or in a file, whichever comes first in this order.
+ * The values of the settings and their sources. The command line overrides the environment, which overrides the file.
  */
 final class Settings {
     private static final String CONFIG = "config";
@@ -26,17 +26,17 @@ final class Settings {
     private final Map<Setting, Found> found = new EnumMap<>(Setting.class);
     private final List<String> warnings = new ArrayList<>();
 
-    /** A value as it was written, and where. */
+    /** An unparsed value and its source. */
     private record Found(String text, String where) {}
 
     private Settings(Map<String, String> environment) {
         this.environment = environment;
     }
 
-    /** Reads all of them; throws {@link SettingException} if one is not known or stands twice on the command line. */
-    static Settings read(List<String> words, Map<String, String> environment) {
+    /** Reads all settings; throws {@link SettingException} if one is unknown or is repeated on the command line. */
+    static Settings read(List<String> args, Map<String, String> environment) {
         Settings settings = new Settings(environment);
-        Map<String, String> line = settings.readLine(words);
+        Map<String, String> line = settings.readLine(args);
         for (Setting setting : Setting.values()) {
             String text = environment.get(setting.variable());
             if (text != null) {
@@ -50,30 +50,30 @@ final class Settings {
         return settings;
     }
 
-    private Map<String, String> readLine(List<String> words) {
+    private Map<String, String> readLine(List<String> args) {
         Map<String, String> line = new TreeMap<>();
-        for (int i = 0; i < words.size(); i++) {
-            String word = words.get(i);
-            if (!word.startsWith("--")) {
-                throw new SettingException("Unexpected argument; a setting must begin with two dashes. word=" + word);
+        for (int i = 0; i < args.size(); i++) {
+            String arg = args.get(i);
+            if (!arg.startsWith("--")) {
+                throw new SettingException("Unexpected argument; a setting must begin with two dashes. word=" + arg);
             }
-            int equals = word.indexOf('=');
-            String key = equals < 0 ? word.substring(2) : word.substring(2, equals);
+            int equals = arg.indexOf('=');
+            String key = equals < 0 ? arg.substring(2) : arg.substring(2, equals);
             Optional<Setting> setting = Setting.of(key);
             if (setting.isEmpty() && !key.equals(CONFIG)) {
                 throw unknown(key, "the command line");
             }
             String text;
             if (equals >= 0) {
-                text = word.substring(equals + 1);
+                text = arg.substring(equals + 1);
             } else if (setting.filter(Setting::isSwitch).isPresent()
-                    && (i + 1 == words.size() || words.get(i + 1).startsWith("--"))) {
+                    && (i + 1 == args.size() || args.get(i + 1).startsWith("--"))) {
                 text = "true";
-            } else if (i + 1 < words.size()) {
+            } else if (i + 1 < args.size()) {
                 i++;
-                text = words.get(i);
+                text = args.get(i);
             } else {
-                throw new SettingException("The setting requires a value. setting=" + word);
+                throw new SettingException("The setting requires a value. setting=" + arg);
             }
             if (line.put(key, text) != null) {
                 throw new SettingException("A setting must not be repeated on the command line. setting=--" + key);
@@ -111,12 +111,12 @@ final class Settings {
                 + NearestName.hint(key, known) + " known=" + known);
     }
 
-    /** Returns what was read but may be a mistake, in sentences for the log. */
+    /** Returns log messages about settings that were accepted but may be mistakes. */
     List<String> warnings() {
         return List.copyOf(warnings);
     }
 
-    /** Returns what was set, or what is usual; empty if that is nothing. */
+    /** Returns the configured value, or else the default; empty if there is neither. */
     Optional<String> text(Setting setting) {
         if (written(setting).isPresent()) {
             return value(setting).map(ShellValueParser::text);
@@ -125,7 +125,7 @@ final class Settings {
     }
 
     /**
-     * An empty variable of the environment says that there is nothing, as containers are given for what is not used.
+     * An empty environment variable counts as unset, because containers often get empty variables for unused settings.
      */
     private Optional<ShellValueParser> value(Setting setting) {
         return Optional.ofNullable(found.get(setting))
@@ -134,7 +134,7 @@ final class Settings {
                 .map(text -> meant(setting, () -> ShellValueParser.read(text, environment)));
     }
 
-    /** Returns what was set, as it stands there. */
+    /** Returns the configured value, unparsed. */
     Optional<String> written(Setting setting) {
         return Optional.ofNullable(found.get(setting)).map(Found::text);
     }
@@ -159,7 +159,7 @@ final class Settings {
                 return number;
             }
         } catch (NumberFormatException e) {
-            // said below
+            // reported below
         }
         throw refuse(setting, "The value must be a number from " + least + " to " + most + ".");
     }
@@ -173,7 +173,7 @@ final class Settings {
                                 + "."));
     }
 
-    /** Returns a file or directory from the root on. */
+    /** Returns the value as an absolute path. */
     Optional<Path> path(Setting setting) {
         return value(setting).map(value -> meant(setting, () -> value.path(environment)));
     }
@@ -186,7 +186,7 @@ final class Settings {
         };
     }
 
-    /** Says that a setting makes no sense. */
+    /** Returns the exception for an invalid setting. */
     SettingException refuse(Setting setting, String why) {
         Found one = found.get(setting);
         return new SettingException("The setting is invalid. setting=" + setting.key() + " value="

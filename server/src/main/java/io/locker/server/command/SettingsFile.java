@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Properties;
 import java.util.function.BiConsumer;
 
-/** A file of {@code key = value} lines, as {@link Properties} have them; each setting knows its line. */
+/** A file of {@code key = value} lines in the format of {@link Properties}, with a line number for each setting. */
 final class SettingsFile {
     private final Path file;
 
@@ -22,8 +22,8 @@ final class SettingsFile {
      * A setting in a file.
      *
      * @param key its name
-     * @param text its value, as it stands there
-     * @param where file and line, for people
+     * @param text its unparsed value
+     * @param where file and line, for messages
      */
     record Line(String key, String text, String where) {}
 
@@ -55,7 +55,7 @@ final class SettingsFile {
         return new SettingException("The configuration file cannot be read. file=" + where + " detail=" + why, why);
     }
 
-    /** Hands on each line with those that belong to it, because the one before ends with a backslash. */
+    /** Passes each logical line to the consumer; a line that ends with a backslash continues on the next one. */
     private static void each(String text, BiConsumer<Integer, String> taker) {
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {

@@ -1,12 +1,12 @@
 package io.locker.server.command;
 
-/** What people are told about the settings: on the command line, and in the documents. */
+/** The help text for the settings, on the command line and in the documentation. */
 final class SettingsHelp {
     private static final int WIDTH = 30;
 
     private SettingsHelp() {}
 
-    /** For the command line. */
+    /** Returns the help for the command line. */
     static String text() {
         StringBuilder text = new StringBuilder("""
                 Usage: locker server [--SETTING VALUE ...] [--config FILE]
@@ -35,7 +35,7 @@ final class SettingsHelp {
         return text.toString();
     }
 
-    /** For the documents. */
+    /** Returns the table for the documentation. */
     static String table() {
         StringBuilder table =
                 new StringBuilder("| Command line and file | Environment | Default | Description |\n|--|--|--|--|\n");

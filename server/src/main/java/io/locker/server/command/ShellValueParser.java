@@ -9,16 +9,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What somebody means who writes a value as he would in a shell: with quotes, a remark behind it, a variable, or a
- * {@code ~}. What stands in single quotes is taken as it stands. What cannot be meant is refused; the message of the
- * {@link IllegalArgumentException} says why.
+ * Parses a value that is written as in a shell: with quotes, a trailing comment, a variable, or a {@code ~}. Text in
+ * single quotes is taken literally. An invalid value causes an {@link IllegalArgumentException} whose message gives the
+ * reason.
  */
 final class ShellValueParser {
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{([^}]*)}|([A-Za-z_][A-Za-z0-9_]*)|[({])|`");
     private static final Pattern REMARK = Pattern.compile("(^|[\\s\\h])#");
     private static final Pattern OTHER_REMARK = Pattern.compile("[\\s\\h](;|//)");
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:.*");
-    /** Quotes of word processors among them. */
+    /** Punctuation that suggests a mistake at either end of a path, including typographic quotes. */
     private static final String ODD = "\"'`,;=\u2018\u2019\u201a\u201c\u201d\u201e\u00ab\u00bb";
 
     private final String text;
@@ -29,15 +29,15 @@ final class ShellValueParser {
         this.literal = literal;
     }
 
-    /** Reads what was written. */
+    /** Parses a value. */
     static ShellValueParser read(String written, Map<String, String> environment) {
         String text = ConfigLineReader.strip(written);
         char quote = text.isEmpty() ? ' ' : text.charAt(0);
         boolean quoted = quote == '"' || quote == '\'';
         if (quoted) {
             int end = text.indexOf(quote, 1);
-            String rest = end < 0 ? "" : ConfigLineReader.strip(text.substring(end + 1));
-            if (end < 0 || !(rest.isEmpty() || rest.startsWith("#"))) {
+            String remainder = end < 0 ? "" : ConfigLineReader.strip(text.substring(end + 1));
+            if (end < 0 || !(remainder.isEmpty() || remainder.startsWith("#"))) {
                 throw new IllegalArgumentException("A quoted value must end with a matching quote.");
             }
             text = text.substring(1, end);
@@ -96,7 +96,7 @@ final class ShellValueParser {
         return text;
     }
 
-    /** Returns the file or directory that is meant, from the root on. */
+    /** Returns the value as an absolute path. */
     Path path(Map<String, String> environment) {
         boolean home = text.equals("~") || text.startsWith("~/");
         if (!home && text.startsWith("~")) {

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls that wait for the log, and entries that are under way. Whatever has arrived goes into the next entry. No caller
- * waits for a timer: while a few entries are under way, the next one fills by itself.
+ * The calls that wait to be appended, and the entries in flight. All waiting calls go into the next entry. Batching
+ * needs no timer: calls accumulate while the few allowed entries are in flight.
  */
 final class AppendBacklog {
     private final ServerLimits.EntryLimits limits;
@@ -29,7 +29,7 @@ final class AppendBacklog {
         calls++;
     }
 
-    /** Returns how many calls wait or are under way. */
+    /** Returns the number of calls that are waiting or in flight. */
     int calls() {
         return calls;
     }
@@ -42,20 +42,18 @@ final class AppendBacklog {
         return !waiting.isEmpty();
     }
 
-    /** Returns the call that waits, if it is the only one and no entry is under way. */
+    /** Returns the waiting call if it is the only one and no entry is in flight. */
     @Nullable
     ClientCall onlyCall() {
         return waiting.size() == 1 && underWay.isEmpty() ? waiting.element() : null;
     }
 
-    /**
-     * Returns the time of the latest entry that was made; 0 if its commands will not be applied, as far as is known.
-     */
+    /** Returns the time of the latest entry; 0 if that entry is believed to have failed. */
     long latest() {
         return latest;
     }
 
-    /** Makes the next entry of the server's own commands and of what has arrived; null if that is nothing. */
+    /** Builds the next entry from the server's own commands and the waiting calls; returns null if there are none. */
     @Nullable
     AppendBatch next(long term, long time, List<Command> chores) {
         if (chores.isEmpty() && waiting.isEmpty()) {
@@ -77,7 +75,7 @@ final class AppendBacklog {
         return batch;
     }
 
-    /** An entry was applied, or will not be as far as is known; null if it was given up before. */
+    /** Removes and returns an entry that was applied or has failed; returns null if it was already abandoned. */
     @Nullable
     AppendBatch take(long number) {
         AppendBatch batch = underWay.remove(number);
@@ -87,12 +85,12 @@ final class AppendBacklog {
         return batch;
     }
 
-    /** An entry failed: what it was to bring about in time is to be tried again. */
+    /** Called when an entry has failed, so that the time-driven changes that it would have made are tried again. */
     void forgetLatest() {
         latest = 0;
     }
 
-    /** Forgets some of the calls that were not appended yet. */
+    /** Drops the matching calls that have not been appended yet. */
     void drop(Predicate<ClientCall> which) {
         int before = waiting.size();
         waiting.removeIf(which);

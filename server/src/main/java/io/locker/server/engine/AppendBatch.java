@@ -4,9 +4,9 @@ import io.locker.statemachine.Command;
 import java.util.List;
 
 /**
- * An entry that is to be appended or was, and whose calls are in it.
+ * An entry of this node, with the calls that it contains.
  *
- * @param number which of this node's entries it is
+ * @param number its sequence number among this node's entries
  * @param term the term in which it may be appended
  * @param time its time in microseconds
  * @param chores the server's own commands, which come first

@@ -33,14 +33,14 @@ import java.util.function.Supplier;
  */
 public record Backup(Position position, List<byte[]> chunks) {
     /**
-     * By how much the counter of grants is raised at least when a back-up is restored: as many grants may have been
-     * made after it, 12 days long a million in each second.
+     * The minimum by which a restore raises the grant counter. It covers the grants made after the back-up, up to a
+     * million a second for 12 days.
      */
     static final long STEP = 1L << 40;
 
     private static final String MAGIC = "locker-backup ";
     private static final String VERSION = "1";
-    private static final int WORDS = 4;
+    private static final int FIELD_COUNT = 4;
     private static final int BUFFER = 1 << 16;
     private static final int LONGEST_HEAD = 1_024;
 
@@ -70,7 +70,9 @@ public record Backup(Position position, List<byte[]> chunks) {
         chunks = List.copyOf(chunks);
     }
 
-    /** Begins one of a table that is served; what is returned makes it, on any thread, while more is applied. */
+    /**
+     * Captures the live table. The returned supplier builds the back-up on any thread, while more entries are applied.
+     */
     static Supplier<Backup> begin(ReplicatedLockTable served, String node) {
         Position at = new Position(served.index(), served.table().term());
         ReplicatedLockTable.Image image = served.image();
@@ -82,9 +84,9 @@ public record Backup(Position position, List<byte[]> chunks) {
         String head = MAGIC + VERSION + ' ' + at.index() + ' ' + at.term() + ' ' + node + '\n';
         chunks.add(head.getBytes(StandardCharsets.UTF_8));
         chunks.addAll(image.chunks());
-        FileChecksumTrailer seal = new FileChecksumTrailer();
-        chunks.forEach(seal::add);
-        chunks.add(seal.line());
+        FileChecksumTrailer trailer = new FileChecksumTrailer();
+        chunks.forEach(trailer::add);
+        chunks.add(trailer.line());
         return new Backup(at, chunks);
     }
 
@@ -114,17 +116,18 @@ public record Backup(Position position, List<byte[]> chunks) {
 
     private static InitialLogState read(InputStream in, Path file) throws IOException {
         String head = line(in);
-        String[] words = head.startsWith(MAGIC) ? head.substring(MAGIC.length()).split(" ", -1) : new String[0];
-        if (words.length == 0) {
+        String[] fields =
+                head.startsWith(MAGIC) ? head.substring(MAGIC.length()).split(" ", -1) : new String[0];
+        if (fields.length == 0) {
             throw new LogException("The file is not a back-up of a lock server. file=" + file, null);
         }
-        if (!words[0].equals(VERSION) || words.length != WORDS) {
+        if (!fields[0].equals(VERSION) || fields.length != FIELD_COUNT) {
             throw new LogException(
-                    "The back-up was written by another version of Locker. version=" + words[0] + " known=" + VERSION
+                    "The back-up was written by another version of Locker. version=" + fields[0] + " known=" + VERSION
                             + " file=" + file,
                     null);
         }
-        Position position = new Position(Long.parseLong(words[1]), Long.parseLong(words[2]));
+        Position position = new Position(Long.parseLong(fields[1]), Long.parseLong(fields[2]));
         ReplicatedLockTable served = new ReplicatedLockTable();
         served.load(in);
         if (served.index() != position.index() || position.term() < 1) {
@@ -133,7 +136,7 @@ public record Backup(Position position, List<byte[]> chunks) {
         return beginning(position, served);
     }
 
-    /** Returns what a new log begins with that goes on from a table. */
+    /** Returns the initial state of a new log that continues from the given table. */
     static InitialLogState beginning(Position position, ReplicatedLockTable served) {
         long grants = served.table().grants();
         if (grants > LockTable.MAX_TOKEN_COUNTER - STEP) {
@@ -151,7 +154,7 @@ public record Backup(Position position, List<byte[]> chunks) {
         return line.toString();
     }
 
-    /** The first bytes of a stream. */
+    /** A stream that returns only the first bytes of another stream. */
     private static final class Part extends FilterInputStream {
         private long left;
 

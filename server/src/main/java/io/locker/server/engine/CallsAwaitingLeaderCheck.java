@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Calls that are not written down but have to be sure that this node leads still: signs of life and looks. One question
- * to a majority is under way at a time, for the calls that had arrived before, the oldest first: so many that what is
- * done with the answer does not keep everybody else waiting.
+ * Heartbeats and reads, which are not appended to the log but need confirmation that this node is still the leader. One
+ * quorum check runs at a time. It covers calls that arrived before it began, oldest first, and few enough that handling
+ * its result does not delay other clients.
  */
 final class CallsAwaitingLeaderCheck {
     private static final int MOST_AT_ONCE = 1_000;
 
     private final ArrayDeque<ClientCall> waiting = new ArrayDeque<>();
     private List<ClientCall> asking = List.of();
-    private long question;
+    private long checkNumber;
 
     void add(ClientCall call) {
         waiting.add(call);
@@ -24,7 +24,7 @@ final class CallsAwaitingLeaderCheck {
         return waiting.size() + asking.size();
     }
 
-    /** Begins a question if there is something to ask and none is under way; returns its number, or 0. */
+    /** Begins a quorum check if calls are waiting and no check is running; returns its number, or 0. */
     long ask() {
         if (waiting.isEmpty() || !asking.isEmpty()) {
             return 0;
@@ -33,13 +33,13 @@ final class CallsAwaitingLeaderCheck {
         while (!waiting.isEmpty() && asking.size() < MOST_AT_ONCE) {
             asking.add(waiting.remove());
         }
-        question++;
-        return question;
+        checkNumber++;
+        return checkNumber;
     }
 
-    /** A question was answered: returns the calls for which it was asked; none if they were given up before. */
+    /** Completes a quorum check, and returns the calls that it covered; none if they were already abandoned. */
     List<ClientCall> answered(long number) {
-        if (number != question) {
+        if (number != checkNumber) {
             return List.of();
         }
         List<ClientCall> answered = asking;
@@ -47,10 +47,10 @@ final class CallsAwaitingLeaderCheck {
         return answered;
     }
 
-    /** Gives all calls up; the answer to a question that is under way counts no more. */
+    /** Abandons all calls; the result of a running quorum check is ignored. */
     void clear() {
         waiting.clear();
         asking = List.of();
-        question++;
+        checkNumber++;
     }
 }

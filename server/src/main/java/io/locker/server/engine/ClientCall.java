@@ -8,8 +8,8 @@ import io.locker.service.ServiceMessage;
  * A call on a connection.
  *
  * @param connection the connection
- * @param call what was said
- * @param text the command as a line of an entry; empty if there is none that goes into the log
+ * @param call the client's call
+ * @param text the command as a line of an entry; empty if the call appends nothing to the log
  */
 record ClientCall(ClientConnectionState connection, ServiceCall call, String text) {
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One connection as the core has it: what is to be said on it, and which sessions are told here what happens. */
+/** The core's state of one connection: its outgoing messages, and the sessions whose events it receives. */
 final class ClientConnectionState {
     private final long order;
     private final Set<ClientConnectionState> touched;
@@ -20,14 +20,14 @@ final class ClientConnectionState {
     private int unanswered;
 
     /**
-     * How a connection was ended by this side.
+     * The reason why the server ended a connection.
      *
-     * @param why what happened
+     * @param why the cause
      * @param leader the name of the node that serves now
      */
     record End(BackendUnavailableException why, Optional<String> leader) {}
 
-    /** Makes a connection that enters itself where those are collected on which there is something to say. */
+    /** Creates a connection that adds itself to {@code touched} whenever it has output. */
     ClientConnectionState(long order, Set<ClientConnectionState> touched) {
         this.order = order;
         this.touched = touched;
@@ -37,9 +37,9 @@ final class ClientConnectionState {
         return order > other.order;
     }
 
-    void say(ServiceMessage word) {
+    void say(ServiceMessage message) {
         if (end == null) {
-            outgoing.add(word);
+            outgoing.add(message);
             touched.add(this);
         }
     }
@@ -49,7 +49,7 @@ final class ClientConnectionState {
         say(answer);
     }
 
-    /** A call came that has to be answered. */
+    /** Counts a call that needs a response. */
     void callReceived() {
         unanswered++;
     }
@@ -82,10 +82,10 @@ final class ClientConnectionState {
         return end;
     }
 
-    /** Returns what was said since the last call. */
+    /** Removes and returns the outgoing messages. */
     List<ServiceMessage> takeOutgoing() {
-        List<ServiceMessage> words = outgoing;
+        List<ServiceMessage> messages = outgoing;
         outgoing = new ArrayList<>();
-        return words;
+        return messages;
     }
 }

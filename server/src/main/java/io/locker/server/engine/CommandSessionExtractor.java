@@ -3,11 +3,11 @@ package io.locker.server.engine;
 import io.locker.statemachine.Command;
 import org.jspecify.annotations.Nullable;
 
-/** Whose sign of life a command is. */
+/** Finds the session that a command keeps alive. */
 final class CommandSessionExtractor {
     private CommandSessionExtractor() {}
 
-    /** Returns whose sign of life a command is; null if it is nobody's. */
+    /** Returns the session for which a command counts as a heartbeat, or null if there is none. */
     static @Nullable String session(Command command) {
         if (command instanceof Command.ClientCommand requested) {
             return requested.request().session();

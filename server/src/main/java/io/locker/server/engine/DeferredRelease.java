@@ -10,23 +10,23 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one release that a quiet leader has accepted ahead of the log. It stays in the backlog and goes with the next
- * entry, so a client that takes one lock after another waits for the disk once in a cycle.
+ * The single release that an idle leader has accepted before appending it to the log. It stays in the backlog and goes
+ * with the next entry, so a client that takes one lock after another waits for the disk once in a cycle.
  *
  * <p>No client of this node can tell that the release is late: every later command follows it in the log, and reads
  * wait for it. Its call is answered only when it is applied, so the client repeats it if this node fails before.
  */
 final class DeferredRelease {
-    /** For how many nanoseconds a release waits for company. */
+    /** How long a release waits for other commands to share its entry, in nanoseconds. */
     static final long LONGEST_DELAY = 20_000_000L;
 
     /**
-     * A majority must have taken an entry that is at most so many microseconds old. That is well below the usual
+     * The maximum age, in microseconds, of the latest entry that a majority has accepted. That is well below the usual
      * election timeout, so it is unlikely that another leader has broken the hold.
      */
     static final long FRESH_MICROS = 100_000L;
 
-    /** For so many nanoseconds a node that is about to hand over accepts nothing. */
+    /** How long a node defers no releases once it prepares a leadership transfer, in nanoseconds. */
     static final long PAUSE = 5_000_000_000L;
 
     private final AppendBacklog backlog;
@@ -39,7 +39,7 @@ final class DeferredRelease {
         this.backlog = backlog;
     }
 
-    /** Accepts a release if it is all that the backlog has, and if the table leaves no doubt about its reply. */
+    /** Accepts a release if it is the only call in the backlog and its reply is already certain. */
     void acceptIfAlone(LockTable table, long time, long now) {
         ClientCall only = backlog.onlyCall();
         if (accepted == null
@@ -57,18 +57,18 @@ final class DeferredRelease {
         }
     }
 
-    /** Whether the backlog has nothing but the accepted release, and nobody waits for that. */
+    /** Returns whether the backlog contains only the accepted release, and nothing is waiting for it. */
     boolean isWaitingAlone() {
         return accepted != null && is(backlog.onlyCall()) && waiting.isEmpty();
     }
 
-    /** When the release goes into an entry of its own. */
+    /** Returns the time at which the release is appended in an entry of its own. */
     long appendAt() {
         return appendAt;
     }
 
-    /** Whether a call is the accepted release. */
-    @SuppressWarnings("ReferenceEquality") // there is one object for each call
+    /** Returns whether a call is the accepted release. */
+    @SuppressWarnings("ReferenceEquality") // calls are compared by identity
     boolean is(@Nullable ClientCall call) {
         return call != null && call == accepted;
     }
@@ -78,7 +78,7 @@ final class DeferredRelease {
         pausedAt = OptionalLong.of(now);
     }
 
-    /** Does something once the accepted release is applied or has failed; at once if there is none. */
+    /** Runs an action once the accepted release is applied or has failed; immediately if there is none. */
     void afterwards(Runnable act) {
         if (accepted == null) {
             act.run();
@@ -87,12 +87,12 @@ final class DeferredRelease {
         }
     }
 
-    /** How many wait for the release. */
+    /** Returns the number of actions that wait for the release. */
     int waiting() {
         return waiting.size();
     }
 
-    /** The release was applied, or will not be here. */
+    /** Called when the release has been applied, or has failed on this node. */
     void end() {
         accepted = null;
         waiting.forEach(Runnable::run);

@@ -3,7 +3,7 @@ package io.locker.server.engine;
 import io.locker.spi.TimeSource;
 import org.jspecify.annotations.Nullable;
 
-/** One timer that is set anew only if it would be late. Used under a lock. */
+/** A timer that is rescheduled only for an earlier deadline. The caller must hold a lock. */
 final class EarliestDeadlineTimer {
     private static final long FAR = Long.MAX_VALUE / 8;
 
@@ -19,7 +19,7 @@ final class EarliestDeadlineTimer {
         this.task = task;
     }
 
-    /** Runs the task at a moment, or not much later, unless it is set to an earlier one. */
+    /** Schedules the task for the given time or slightly later, unless it is already scheduled earlier. */
     void runAt(long moment, long now) {
         TimeSource.Timer set = timer;
         boolean isSet = set != null && !rang;

@@ -1,8 +1,8 @@
 package io.locker.server.engine;
 
 /**
- * The term in which this node leads, and the time that it gives to entries: it never goes back, and runs as fast as
- * this node's monotonic clock; no other clock is looked at but once, when the term begins.
+ * The state of a term in which this node is the leader, including the clock for its entries. That clock never goes
+ * back, and advances with this node's monotonic clock. The wall clock is read only once, when the term begins.
  */
 final class LeaderTermState {
     private static final long MICROS = 1_000;
@@ -19,7 +19,7 @@ final class LeaderTermState {
      *
      * @param term its number
      * @param now the time on the monotonic clock
-     * @param time the time that entries have from now on, in microseconds
+     * @param time the initial time for entries, in microseconds
      */
     LeaderTermState(long term, long now, long time) {
         this.term = term;
@@ -37,12 +37,12 @@ final class LeaderTermState {
         return time + (now - began) / MICROS;
     }
 
-    /** Returns when entries have a time on the monotonic clock. */
+    /** Converts an entry time to the monotonic clock. */
     long monotonicTimeOf(long entryTime) {
         return began + (entryTime - time) * MICROS;
     }
 
-    /** Whether the term is to be announced now; it is then taken for announced. */
+    /** Returns whether the term's announcement is due, and if so marks it as sent. */
     boolean announces(long now) {
         if (announced || now - announceAt < 0) {
             return false;
@@ -51,7 +51,7 @@ final class LeaderTermState {
         return true;
     }
 
-    /** The announcement was not appended; it is made again. */
+    /** Schedules another announcement, because the last one was not appended. */
     void announceAgain(long at) {
         announced = false;
         announceAt = at;
@@ -65,7 +65,7 @@ final class LeaderTermState {
         return announceAt;
     }
 
-    /** The announcement was applied: there is nothing of an earlier term left to apply. */
+    /** Called when the announcement has been applied, and therefore all entries of earlier terms too. */
     void serve() {
         serves = true;
     }

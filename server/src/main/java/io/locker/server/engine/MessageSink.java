@@ -14,9 +14,9 @@ public interface MessageSink {
     /**
      * Sends messages to the client, in order.
      *
-     * @param words the messages, to be sent together
+     * @param messages the messages, to be sent together
      */
-    void deliver(List<ServiceMessage> words);
+    void deliver(List<ServiceMessage> messages);
 
     /**
      * Returns how much data the client has not read yet.

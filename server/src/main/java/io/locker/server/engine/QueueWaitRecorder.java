@@ -15,15 +15,15 @@ import java.util.function.LongConsumer;
  * that, so a wait that began under another leader is not measured.
  */
 final class QueueWaitRecorder {
-    /** Bounds the memory; claims that come while so many are timed are not measured. */
+    /** Bounds the memory; further claims are not measured while this many are being timed. */
     private static final int MAX_TIMED = 100_000;
 
-    /** Sorted, so that the claims of a session lie together. */
+    /** Sorted, so that the claims of a session are adjacent. */
     private final NavigableMap<ClaimId, Long> since = new TreeMap<>();
 
     private LongConsumer recorder = nanos -> {};
 
-    /** Says who gets the nanoseconds of each wait. */
+    /** Sets the consumer of each waiting time, in nanoseconds. */
     void recordTo(LongConsumer newRecorder) {
         recorder = newRecorder;
     }
@@ -48,7 +48,7 @@ final class QueueWaitRecorder {
 
     private void begin(Command.Acquire acquire, LockTable table, long now) {
         ClaimId claim = acquire.claim().id();
-        // A repeated request is answered as before, also when its claim has left the queue since.
+        // A repeated request gets its original reply, even if its claim has since left the queue.
         if (since.size() < MAX_TIMED
                 && table.lock(acquire.lock())
                         .filter(lock -> lock.position(claim).isPresent())

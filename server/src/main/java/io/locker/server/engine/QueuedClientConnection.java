@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** One connection as threads see it: words go out in the order in which the core said them, by one thread at a time. */
+/** The thread-safe side of a connection. One thread at a time delivers the core's messages, in their original order. */
 final class QueuedClientConnection implements ClientConnection {
     private final ServerEngine server;
     private final MessageSink sink;
@@ -21,8 +21,8 @@ final class QueuedClientConnection implements ClientConnection {
     private final AtomicInteger queued = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** What the core said at one moment. */
-    private record QueuedMessages(List<ServiceMessage> words, ClientConnectionState.@Nullable End end) {}
+    /** One batch of output from the core. */
+    private record QueuedMessages(List<ServiceMessage> messages, ClientConnectionState.@Nullable End end) {}
 
     QueuedClientConnection(ServerEngine server, MessageSink sink, ClientConnectionState connection) {
         this.server = server;
@@ -62,30 +62,33 @@ final class QueuedClientConnection implements ClientConnection {
         }
     }
 
-    /** Takes over what the core said, under the core's lock; returns how many messages wait for the sink. */
+    /** Queues the core's output, under the core's lock; returns the number of messages that wait for the sink. */
     int take() {
-        List<ServiceMessage> words = connection.takeOutgoing();
+        List<ServiceMessage> messages = connection.takeOutgoing();
         ClientConnectionState.End end = connection.ended();
-        if (closed.get() || (words.isEmpty() && end == null)) {
+        if (closed.get() || (messages.isEmpty() && end == null)) {
             return 0;
         }
-        queue.add(new QueuedMessages(words, end));
-        return queued.addAndGet(words.size());
+        queue.add(new QueuedMessages(messages, end));
+        return queued.addAndGet(messages.size());
     }
 
-    /** Hands over what waits, unless another thread does; outside of all locks. Returns the sink's unsent bytes. */
+    /**
+     * Delivers the queued messages, unless another thread is doing so. No lock may be held. Returns the sink's unsent
+     * bytes.
+     */
     long drain() {
         queue.work();
         return closed.get() ? 0 : sink.unsentBytes();
     }
 
     private void hand(QueuedMessages said) {
-        queued.addAndGet(-said.words().size());
+        queued.addAndGet(-said.messages().size());
         if (closed.get()) {
             return;
         }
-        if (!said.words().isEmpty()) {
-            sink.deliver(said.words());
+        if (!said.messages().isEmpty()) {
+            sink.deliver(said.messages());
         }
         ClientConnectionState.End end = said.end();
         if (end != null && closed.compareAndSet(false, true)) {

@@ -15,26 +15,26 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of this node, as the entries up to an index make it, and its snapshots: a line with version, index and
- * digest, then the lines of {@link TableSnapshot}. A snapshot counts only if the index and the table that were read
- * from it have that digest.
+ * This node's lock table after the entries up to an index, and its snapshots. A snapshot is a line with the version,
+ * index and digest, followed by the lines of {@link TableSnapshot}. It is valid only if the index and the table read
+ * from it match that digest.
  *
- * <p>The table begins with the time of the first entry, so that all nodes begin alike.
+ * <p>The table starts at the time of the first entry, so that it is identical on all nodes.
  *
- * <p>A table that was restored from a back-up does not know what was granted after that. Its snapshot says so in the
- * first line, until its tokens are raised by an entry.
+ * <p>A table restored from a back-up does not know the grants made after that back-up. The first line of its snapshot
+ * marks it as restored until an entry raises its tokens.
  */
 final class ReplicatedLockTable {
     private static final String MAGIC = "locker-server-snapshot 1 ";
     private static final String EMPTY = MAGIC + "empty";
     private static final String RESTORED = "restored";
-    /** Of an index; it fits in a long. */
+    /** Matches an index that fits in a long. */
     private static final String NUMBER = "[0-9]{1,18}";
 
     private static final int CHUNK = 1 << 16;
 
     private @Nullable LockTable table;
-    private @Nullable ServiceMessageTranslator words;
+    private @Nullable ServiceMessageTranslator translator;
     private long index;
     private boolean restored;
 
@@ -44,22 +44,22 @@ final class ReplicatedLockTable {
         return present != null ? present : new LockTable(0, ServerLimits.TABLE);
     }
 
-    /** Returns what speaks about the table. */
-    ServiceMessageTranslator words() {
-        ServiceMessageTranslator present = words;
+    /** Returns the translator that builds client messages from the table. */
+    ServiceMessageTranslator translator() {
+        ServiceMessageTranslator present = translator;
         return present != null ? present : new ServiceMessageTranslator(table());
     }
 
     private void become(LockTable fresh) {
         table = fresh;
-        words = new ServiceMessageTranslator(fresh);
+        translator = new ServiceMessageTranslator(fresh);
     }
 
     long index() {
         return index;
     }
 
-    /** An entry is to be applied: returns the table to which its commands go. */
+    /** Advances to the entry at the given index, and returns the table to which its commands must be applied. */
     LockTable enter(long at, long time) {
         if (at <= index) {
             throw new IllegalStateException("The entry has already been applied. index=" + at + " applied=" + index);
@@ -78,12 +78,12 @@ final class ReplicatedLockTable {
         return restored;
     }
 
-    /** Says whether tokens have to be raised before anything is granted. */
+    /** Sets whether tokens must be raised before anything is granted. */
     void restored(boolean was) {
         restored = was;
     }
 
-    /** Takes hold of all there is now. */
+    /** Captures the current state. */
     Image image() {
         return new Image(this);
     }
@@ -102,7 +102,7 @@ final class ReplicatedLockTable {
             snapshot = present == null ? null : TableSnapshot.of(present);
         }
 
-        /** Returns how long the text is, once it was written. */
+        /** Returns the size of the snapshot, once it has been written. */
         long bytes() {
             return bytes;
         }
@@ -115,14 +115,14 @@ final class ReplicatedLockTable {
             }
         }
 
-        /** Returns the text in pieces. */
+        /** Returns the snapshot in chunks. */
         List<byte[]> chunks() {
             return snapshot == null ? List.of(bytes(EMPTY + '\n')) : chunks(snapshot);
         }
 
         private List<byte[]> chunks(TableSnapshot of) {
             List<byte[]> chunks = new ArrayList<>();
-            chunks.add(new byte[0]); // for the first line, which says the digest of all others
+            chunks.add(new byte[0]); // reserved for the first line, which has the digest of all others
             StringBuilder text = new StringBuilder(CHUNK + 1_024);
             TableSnapshot.Digest digest = digest(Long.toString(index), restored);
             of.write(line -> {
@@ -144,7 +144,7 @@ final class ReplicatedLockTable {
     }
 
     /**
-     * Reads what an image wrote, in place of all there is.
+     * Replaces the current state with a snapshot.
      *
      * @throws UnreadableDataException if it is damaged, or a later version wrote it
      */
@@ -165,7 +165,7 @@ final class ReplicatedLockTable {
         }
         if (head.equals(EMPTY) && !lines.hasNext()) {
             table = null;
-            words = null;
+            translator = null;
             index = 0;
             restored = false;
             return;
@@ -188,7 +188,7 @@ final class ReplicatedLockTable {
         become(read);
     }
 
-    /** Begins a digest with what the first line says. */
+    /** Starts a digest with the fields of the first line. */
     private static TableSnapshot.Digest digest(String index, boolean restored) {
         TableSnapshot.Digest digest = new TableSnapshot.Digest();
         digest.accept(index + mark(restored));

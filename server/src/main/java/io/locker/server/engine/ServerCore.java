@@ -24,19 +24,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node of the server decides, without threads, clocks and I/O: calls, entries and time go in; entries to append,
- * questions to a majority, and words for clients come out.
+ * The decision logic of a server node, without threads, clocks or I/O. Its inputs are calls, entries and time; its
+ * outputs are entries to append, quorum checks, and messages for clients.
  *
  * <ol>
- *   <li>Only what was applied is told, so that a leader that was deposed tells nothing that others do not know. The one
- *       exception is a {@link DeferredRelease}, which grants nothing.
- *   <li>A node serves once the announcement of its own term is applied; then it knows all that was ever told.
- *   <li>A sign of life counts from its arrival and is told after a majority confirmed that this node led after that. So
- *       a new leader, who gives every session its whole lease anew, begins to count later than any client.
- *   <li>A session ends by an entry, which is void if anything of it was applied since the verdict. While that entry is
- *       under way, nothing is told about whether the session lives.
- *   <li>A session is told what happens on the youngest connection that opened or resumed it; the resuming answer says
- *       how all its claims stand, and everything after that follows.
+ *   <li>Clients learn only what has been applied, so a deposed leader reports nothing that other nodes do not know. The
+ *       one exception is a {@link DeferredRelease}, which grants nothing.
+ *   <li>A node serves once the announcement of its own term is applied; it then knows all that clients were told.
+ *   <li>A heartbeat counts from its arrival, and is acknowledged once a majority confirms that this node led after
+ *       that. So a new leader, which restarts every session's lease, starts counting later than any client.
+ *   <li>A session expires through an entry, which has no effect if a command of that session was applied after the
+ *       decision. While that entry is in flight, no client is told whether the session is alive.
+ *   <li>A session's events go to the newest connection that opened or resumed it. The response to a resume has the
+ *       state of all its claims, and all later events follow it.
  * </ol>
  */
 final class ServerCore {
@@ -63,11 +63,11 @@ final class ServerCore {
     private Optional<String> leader = Optional.empty();
 
     /**
-     * Makes the core of a node that has applied nothing.
+     * Creates the core of a node that has applied no entries.
      *
-     * @param node names this node
-     * @param signature signs its entries
-     * @param limits how much it takes on
+     * @param node this node's name
+     * @param signature the text that identifies this node's entries
+     * @param limits the node's resource limits
      */
     ServerCore(String node, String signature, ServerLimits limits) {
         this.node = node;
@@ -119,7 +119,7 @@ final class ServerCore {
         return connection;
     }
 
-    /** The client's side ended a connection. */
+    /** Called when the client has closed a connection. */
     void closed(ClientConnectionState connection) {
         connections.remove(connection);
         connectionsWithOutput.remove(connection);
@@ -132,14 +132,14 @@ final class ServerCore {
         return connections.size();
     }
 
-    /** Ends a connection from this side. */
+    /** Ends a connection from the server's side. */
     void end(ClientConnectionState connection, String why) {
         connection.end(new ClientConnectionState.End(new BackendUnavailableException(why, null), Optional.empty()));
         closed(connection);
         connectionsWithOutput.add(connection);
     }
 
-    /** Returns the connections on which there is something to say, or that ended, since the last call. */
+    /** Returns the connections that have new output, or have ended, since the last call. */
     List<ClientConnectionState> takeConnectionsWithOutput() {
         if (connectionsWithOutput.isEmpty()) {
             return List.of();
@@ -149,7 +149,7 @@ final class ServerCore {
         return taken;
     }
 
-    /** Takes a call. */
+    /** Handles a client's call. */
     void receive(ClientCall call, long now) {
         ClientConnectionState connection = call.connection();
         if (connection.isEnded() || !connections.contains(connection)) {
@@ -201,14 +201,14 @@ final class ServerCore {
 
     // The log.
 
-    /** This node leads from now on; entries have a time from the given one on, or from the table's if that is later. */
+    /** Called when this node becomes the leader. Entry times start at the given time, or at the table's if later. */
     void leads(long term, long now, long time) {
         stopLeading(Optional.empty());
         memoryLimit.countAnew();
         leadership = new LeaderTermState(term, now, Math.max(served.table().time(), time));
     }
 
-    /** This node leads no more: ends all connections. */
+    /** Called when this node stops being the leader; ends all connections. */
     void stopLeading(Optional<String> toOther) {
         leadership = null;
         leader = toOther;
@@ -225,18 +225,18 @@ final class ServerCore {
         sessionExpiry = new SessionExpiry();
     }
 
-    /** This node is about to hand over: runs something once it owes the log no release. */
+    /** Prepares a leadership transfer: runs the action once no deferred release remains to be appended. */
     void stopDeferring(Runnable then, long now) {
         deferred.pause(now);
         deferred.afterwards(then);
     }
 
-    /** Another node leads, or nobody that is known. */
+    /** Called when another node becomes the leader, or the leader becomes unknown. */
     void follows(Optional<String> other) {
         leader = other;
     }
 
-    /** Returns the next entry to append; null if there is nothing to say or enough is under way. */
+    /** Returns the next entry to append; null if there are no commands, or too many entries are in flight. */
     @Nullable
     AppendBatch next(long now) {
         LeaderTermState leading = leadership;
@@ -280,7 +280,7 @@ final class ServerCore {
         return next != 0 && next <= time && backlog.latest() < next;
     }
 
-    /** An entry of this node will not be applied, as far as is known. */
+    /** Called when appending an entry of this node has failed. */
     void failed(long number, AppendFailure failure, long now) {
         AppendBatch batch = backlog.take(number);
         LeaderTermState leading = leadership;
@@ -359,8 +359,8 @@ final class ServerCore {
                 attach(open.session(), connection);
             }
         }
-        ServiceMessageTranslator words = served.words();
-        for (ServiceMessage.SessionEvent happened : words.happened(command, step)) {
+        ServiceMessageTranslator translator = served.translator();
+        for (ServiceMessage.SessionEvent happened : translator.happened(command, step)) {
             Event event = happened.event();
             ClientConnectionState listener = connectionsBySession.get(event.session());
             if (listener != null) {
@@ -372,7 +372,7 @@ final class ServerCore {
             }
         }
         if (call != null) {
-            call.connection().answer(words.replied(call.call().id(), command, step));
+            call.connection().answer(translator.replied(call.call().id(), command, step));
             resumeReadsAfter(call);
         }
         if (command instanceof Command.ExpireSession expire) {
@@ -380,7 +380,7 @@ final class ServerCore {
         }
     }
 
-    /** Tells a session on this connection, unless it has a younger one: what arrives late must not take it back. */
+    /** Routes a session's events to this connection, unless a newer one has them, which a late call must not undo. */
     private void attach(String session, ClientConnectionState connection) {
         ClientConnectionState before = connectionsBySession.get(session);
         if (!connections.contains(connection) || (before != null && !connection.isYoungerThan(before))) {
@@ -400,16 +400,16 @@ final class ServerCore {
         }
     }
 
-    // Calls that are not written down.
+    // Calls that are not appended to the log.
 
-    /** Begins a question to a majority if there is one to ask; returns its number, or 0. */
+    /** Begins a quorum check if one is needed; returns its number, or 0. */
     long beginQuorumCheck() {
         return serves() ? asked.ask() : 0;
     }
 
-    /** A question was answered. */
-    void confirmed(long question, boolean leads, long now) {
-        for (ClientCall call : asked.answered(question)) {
+    /** Handles the result of a quorum check. */
+    void confirmed(long checkNumber, boolean leads, long now) {
+        for (ClientCall call : asked.answered(checkNumber)) {
             if (leads) {
                 answer(call, now);
             } else {
@@ -421,7 +421,7 @@ final class ServerCore {
 
     private void answer(ClientCall call, long now) {
         LockTable table = served.table();
-        ServiceMessageTranslator words = served.words();
+        ServiceMessageTranslator translator = served.translator();
         ServiceCall asks = call.call();
         if (asks instanceof ServiceCall.ExecuteCommand carry && carry.command() instanceof Command.Heartbeat beat) {
             if (!sessionExpiry.deferWhileExpiring(beat.session(), call)) {
@@ -431,19 +431,19 @@ final class ServerCore {
             }
         } else if (asks instanceof ServiceCall.ResumeSession resume) {
             if (!sessionExpiry.deferWhileExpiring(resume.session(), call)) {
-                ServiceMessage.SessionResumed resumed = words.resumed(resume.id(), resume.session());
+                ServiceMessage.SessionResumed resumed = translator.resumed(resume.id(), resume.session());
                 if (resumed.alive()) {
                     attach(resume.session(), call.connection());
                 }
                 call.connection().answer(resumed);
             }
-        } else if (asks instanceof ServiceCall.InspectLock look) {
+        } else if (asks instanceof ServiceCall.InspectLock inspect) {
             call.connection()
-                    .answer(words.looked(
-                            look.id(), look.name(), limits.ofConnection().names(), time(now)));
+                    .answer(translator.looked(
+                            inspect.id(), inspect.name(), limits.ofConnection().names(), time(now)));
         } else if (asks instanceof ServiceCall.ListNames list) {
             int most = Math.max(0, Math.min(list.limit(), limits.ofConnection().names()));
-            call.connection().answer(words.listed(list.id(), list.prefix(), list.after(), most));
+            call.connection().answer(translator.listed(list.id(), list.prefix(), list.after(), most));
         }
     }
 
@@ -453,7 +453,7 @@ final class ServerCore {
         return leading == null ? table : Math.max(table, leading.time(now));
     }
 
-    /** Returns when to look for something to do if nothing happens until then. */
+    /** Returns when the core must next run if no input arrives before then. */
     long due(long now) {
         LeaderTermState leading = leadership;
         if (leading == null || !backlog.hasRoom()) {
@@ -470,7 +470,7 @@ final class ServerCore {
         return now + (deferred.isWaitingAlone() ? Math.min(due, deferred.appendAt() - now) : due);
     }
 
-    /** Returns what clients are told who come while this node does not serve. */
+    /** Returns the exception for clients that connect while this node does not serve. */
     NotServingException refusal() {
         return leadership == null
                 ? new NotServingException("This node is not the leader. node=" + node, leader)
@@ -478,7 +478,7 @@ final class ServerCore {
                         "This node has just been elected and is not serving clients yet. node=" + node, leader);
     }
 
-    /** Returns the sessions that are told on a connection what happens, for tests. */
+    /** Returns the sessions whose events go to a connection. For tests. */
     List<String> sessionsOn(ClientConnectionState connection) {
         return new ArrayList<>(connection.sessions());
     }

@@ -38,10 +38,10 @@ import org.jspecify.annotations.Nullable;
 public final class ServerEngine implements ConnectionAcceptor, NodeAdministration, AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ServerEngine.class.getName());
 
-    /** So many wait at a time until it is known who serves; others are told at once to ask again. */
+    /** The maximum number of clients that wait for a leader; further ones are told to retry at once. */
     private static final int MOST_WAITING = 10_000;
 
-    /** A stalled disk must not keep a node from handing over. */
+    /** A stalled disk must not prevent a leadership transfer. */
     private static final long LONGEST_FLUSH_MILLIS = 500;
 
     private final EngineSettings settings;
@@ -56,9 +56,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     private final CompletableFuture<LogException> failure = new CompletableFuture<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /**
-     * Those who wait until it is known who serves, by the number of each, and the last number; new ones under the lock.
-     */
+    /** The clients that wait for a leader, by number, and the last number used. Added to only under the lock. */
     private final Map<Long, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
 
     private long waited;
@@ -191,9 +189,9 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         return kept;
     }
 
-    /** Returns what a question about the table of this node gives, for tests. */
-    <T> T ask(Function<LockTable, T> question) {
-        return withCoreLocked(() -> question.apply(core.served().table()));
+    /** Applies a query to this node's table. For tests. */
+    <T> T ask(Function<LockTable, T> query) {
+        return withCoreLocked(() -> query.apply(core.served().table()));
     }
 
     @Override
@@ -250,13 +248,13 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         return core.serves() || core.leader().isPresent() || failure.isDone() || closed.get();
     }
 
-    /** Calls arrived on a connection. */
+    /** Handles calls that arrived on a connection. */
     void receive(List<ClientCall> calls) {
         long now = time.nanos();
         submit(() -> calls.forEach(call -> core.receive(call, now)));
     }
 
-    /** A client's side ended its connection. */
+    /** Called when a client has closed its connection. */
     void closed(QueuedClientConnection shell) {
         submit(() -> {
             shells.remove(shell.connection());
@@ -265,8 +263,8 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     }
 
     /**
-     * Does something with the core at once. Whoever comes meanwhile leaves his input to this thread, so it looks at the
-     * inputs afterwards, as {@link #work} does.
+     * Runs an action on the core immediately. Other threads leave their input to this thread meanwhile, so it processes
+     * the inputs afterwards, as {@link #work} does.
      */
     private <T> T withCoreLocked(Supplier<T> what) {
         lock.lock();
@@ -283,7 +281,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         }
     }
 
-    /** There may be something to do: an input, so that whoever has the core at this moment does not miss it. */
+    /** Triggers processing by queuing an input, so that a thread that currently has the core cannot miss it. */
     private void processInputs() {
         submit(() -> {});
     }
@@ -293,14 +291,14 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         work();
     }
 
-    /** Does what there is to do, unless another thread does. */
+    /** Processes the pending inputs, unless another thread is doing so. */
     private void work() {
         if (lock.isHeldByCurrentThread()) {
-            return; // it is this thread that does, further out
+            return; // reentrant call; the outer call processes the inputs
         }
         do {
             if (!lock.tryLock()) {
-                return; // whoever has the lock looks at the inputs again after giving it back
+                return; // the lock's holder checks the inputs again after unlocking
             }
             try {
                 turn();
@@ -313,7 +311,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         } while (!inputs.isEmpty());
     }
 
-    /** Under the lock. */
+    /** Processes one round of inputs. The caller must hold the lock. */
     private void turn() {
         ReplicatedLog to = log;
         for (Runnable input = inputs.poll(); input != null; input = inputs.poll()) {
@@ -324,9 +322,9 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             for (AppendBatch batch = core.next(now); batch != null; batch = core.next(now)) {
                 append(batch, to);
             }
-            long question = core.beginQuorumCheck();
-            if (question != 0) {
-                to.confirmLeadership(leads -> submit(() -> core.confirmed(question, leads, time.nanos())));
+            long query = core.beginQuorumCheck();
+            if (query != 0) {
+                to.confirmLeadership(leads -> submit(() -> core.confirmed(query, leads, time.nanos())));
             }
         }
         collect();
@@ -354,7 +352,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         }
     }
 
-    /** Hands the words over, outside of the lock. */
+    /** Delivers the outgoing messages. The caller must not hold the lock. */
     private void drain() {
         for (QueuedClientConnection shell = toDrain.poll(); shell != null; shell = toDrain.poll()) {
             ClientConnectionState connection = shell.connection();
@@ -374,7 +372,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         }
     }
 
-    /** What the log drives. */
+    /** The state machine that the log drives. */
     private final class TableStateMachine implements LogStateMachine {
 
         @Override
@@ -439,7 +437,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             locked(() -> fail(why));
         }
 
-        /** On the thread of the log, which cannot leave it to another. */
+        /** Runs an input on the log's thread, which must not leave it to another thread. */
         private void locked(Runnable input) {
             boolean unused = withCoreLocked(() -> {
                 input.run();
@@ -459,15 +457,15 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     }
 
     /**
-     * Stops as if the process had died: hands nothing over, though nothing that was answered is lost.
+     * Stops the node. Unless graceful, this resembles a crash; no acknowledged command is lost.
      *
-     * @param gracefully true to let another node lead first
+     * @param gracefully true to transfer leadership first
      */
     void close(boolean gracefully) {
         if (!closed.compareAndSet(false, true)) {
             return;
         }
-        processInputs(); // nobody waits here any more
+        processInputs(); // releases the clients that wait for a leader
         if (gracefully) {
             stopDeferring().join();
         }

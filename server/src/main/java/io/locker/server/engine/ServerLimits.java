@@ -16,19 +16,18 @@ import io.locker.statemachine.StateMachineLimits.TableLimits;
 public record ServerLimits(
         ConnectionLimits ofConnection, EntryLimits ofEntry, int calls, long snapshotBytes, long tableBytes) {
     /**
-     * How much the table may take. Equal on all nodes, whatever their settings are: it decides what a command does.
-     * 100,000 sessions and 2,000,000 locks, so that a client which takes and takes meets a refusal and not the end of
-     * the memory.
+     * The limits of the table: 100,000 sessions and 2,000,000 locks, so that a runaway client is refused before memory
+     * runs out. They are not configurable, because they affect the result of a command and must be equal on all nodes.
      */
     static final StateMachineLimits TABLE =
             StateMachineLimits.defaults().with(new TableLimits(100_000, 2_000_000, 10_000));
 
     private static final int MOST_CALLS = 200_000;
 
-    /** A call that waits, with what the network has of it. */
+    /** The estimated memory of a pending call, including its network buffers. */
     private static final long CALL_BYTES = 4_096;
 
-    /** What a node needs that has nothing in its table. */
+    /** The memory that a node with an empty table needs. */
     private static final long EMPTY_BYTES = 24L << 20;
 
     private static final ServerLimits DEFAULTS = of(Runtime.getRuntime().maxMemory());
@@ -64,7 +63,7 @@ public record ServerLimits(
         return DEFAULTS;
     }
 
-    /** Returns what fits into a heap. Half of it is for snapshots, for what is under way, and for what is garbage. */
+    /** Returns the limits for a heap size. Half of the heap is reserved for snapshots, pending calls and garbage. */
     static ServerLimits of(long heap) {
         return new ServerLimits(
                 new ConnectionLimits(20_000, 16L << 20, 200_000, 1_000),

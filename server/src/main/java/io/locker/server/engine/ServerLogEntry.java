@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
  * </pre>
  *
  * @param time the time in microseconds
- * @param entry who wrote it, which of its entries it is, and the commands
+ * @param entry the writer, its sequence number, and the commands
  */
 record ServerLogEntry(long time, LogEntry entry) {
     private static final String MAGIC = "locker-entry 1 ";
@@ -33,7 +33,7 @@ record ServerLogEntry(long time, LogEntry entry) {
     /**
      * Reads an entry.
      *
-     * @throws UnreadableDataException if a later version wrote it, or something else
+     * @throws UnreadableDataException if a later version wrote it, or it is not an entry
      */
     static ServerLogEntry decode(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);

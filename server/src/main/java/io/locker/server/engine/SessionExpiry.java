@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Watches over sessions on the leader's clock, and ends those that were silent for their whole lease.
+ * Tracks sessions on the leader's clock, and ends those that were silent for their whole lease.
  *
- * <p>From the moment at which the end of a session is handed to the log until that is applied, nobody can say whether
- * it lives; calls that ask for it wait here.
+ * <p>While a session's expiry is appended but not yet applied, it is unknown whether the session is alive. Calls that
+ * depend on that wait here.
  */
 final class SessionExpiry {
     private static final long AGAIN = 1_000_000_000L;
@@ -25,17 +25,17 @@ final class SessionExpiry {
     private final ArrayDeque<String> silent = new ArrayDeque<>();
     private final Map<String, List<ClientCall>> expiring = new HashMap<>();
 
-    /** Gives all sessions their whole time anew. */
+    /** Restarts the lease of every session. */
     void begin(LockTable table, long now) {
         watch.begin(table, now);
     }
 
-    /** A session gave a sign of life, or was opened or ended. */
+    /** Called when a session has sent a heartbeat, or was opened or ended. */
     void sign(String session, LockTable table, long now) {
         watch.sign(session, table, now);
     }
 
-    /** Returns what ends sessions that were silent too long; some of them, if they are many. */
+    /** Returns the commands that end expired sessions; only some of them if there are many. */
     List<Command> expireCommands(LockTable table, long now) {
         for (Command verdict : watch.overdue(table, now, 0, AGAIN)) {
             if (verdict instanceof Command.ExpireSession expire) {
@@ -54,7 +54,7 @@ final class SessionExpiry {
         return verdicts;
     }
 
-    /** Lets a call wait if nobody can say whether a session lives; false if it need not. */
+    /** Defers a call if its session's expiry is in flight; returns whether it did. */
     boolean deferWhileExpiring(String session, ClientCall call) {
         List<ClientCall> waiting = expiring.get(session);
         if (waiting == null) {
@@ -64,13 +64,13 @@ final class SessionExpiry {
         return true;
     }
 
-    /** It can be said again whether a session lives: returns the calls that waited for it. */
+    /** Removes and returns the calls that were deferred while the session's expiry was in flight. */
     List<ClientCall> takeDeferred(String session) {
         List<ClientCall> waiting = expiring.remove(session);
         return waiting == null ? List.of() : waiting;
     }
 
-    /** Returns when there may be a verdict. */
+    /** Returns the earliest time at which a session may expire. */
     long due(long now) {
         return silent.isEmpty() ? watch.due(now) : now;
     }

@@ -12,8 +12,8 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * The lines of a snapshot without their ends. Stricter than those of a {@link java.io.BufferedReader}, so that no byte
- * can change unseen: only a line feed ends a line, the last one too, and bytes that are not UTF-8 are refused.
+ * Reads the lines of a snapshot, without terminators. It is stricter than a {@link java.io.BufferedReader}, so that no
+ * changed byte goes unnoticed: every line, including the last, must end with a line feed, and invalid UTF-8 is refused.
  */
 final class SnapshotLineReader implements Iterator<String> {
     private static final int CHUNK = 1 << 16;
@@ -35,7 +35,7 @@ final class SnapshotLineReader implements Iterator<String> {
     /**
      * Returns the next line.
      *
-     * @throws UnreadableDataException if it has no end, or is no text
+     * @throws UnreadableDataException if the line is unterminated, or is not valid UTF-8
      * @throws UncheckedIOException if it cannot be read
      */
     @Override
@@ -52,7 +52,7 @@ final class SnapshotLineReader implements Iterator<String> {
         return longLine();
     }
 
-    /** Returns where the line ends that has begun, as far as it was read. */
+    /** Returns where the current line ends within the bytes read so far. */
     private int end() {
         int end = from;
         while (end < to && chars[end] != '\n') {
@@ -61,7 +61,7 @@ final class SnapshotLineReader implements Iterator<String> {
         return end;
     }
 
-    /** Returns a line of which more has to be read. */
+    /** Returns a line that continues beyond the buffer. */
     private String longLine() {
         StringBuilder line = new StringBuilder();
         int end = to;

@@ -4,7 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Says when a snapshot is to be taken: after so many bytes of entries, and never two at once. */
+/** Decides when to take a snapshot: after a given number of bytes of entries, and never two at once. */
 final class SnapshotTrigger {
     private static final System.Logger LOG = System.getLogger(SnapshotTrigger.class.getName());
 
@@ -17,29 +17,29 @@ final class SnapshotTrigger {
         this.least = least;
     }
 
-    /** An entry was applied: returns whether a snapshot is to be taken now. */
+    /** Counts an applied entry, and returns whether a snapshot is due. */
     boolean applied(int bytes) {
         long enough = Math.max(least, 2 * lastSize.get());
         return since.addAndGet(bytes) >= enough && underWay.compareAndSet(false, true);
     }
 
-    /** A snapshot was asked for. */
+    /** Called when a snapshot has been requested. */
     void asked(CompletableFuture<Void> snapshot) {
         var unused = snapshot.whenComplete((done, failed) -> {
             underWay.set(false);
             if (failed != null) {
-                since.set(0); // it is tried again after as much as before the first time
+                since.set(0); // retry after another full interval
                 LOG.log(System.Logger.Level.WARNING, "Could not save a snapshot, so the log keeps growing.", failed);
             }
         });
     }
 
-    /** What is to be in a snapshot was taken hold of. */
+    /** Called when the state for a snapshot has been captured. */
     void taken() {
         since.set(0);
     }
 
-    /** A snapshot was written. */
+    /** Called when a snapshot has been written. */
     void saved(long bytes) {
         lastSize.set(bytes);
     }

@@ -5,19 +5,19 @@ import io.locker.statemachine.LockTable;
 import io.locker.statemachine.LockView;
 
 /**
- * Whether the table has room in the memory of this node for one more. The limits of the table itself are equal on all
- * nodes, whatever memory they have, as they decide what a command does. This one is looked at before a command is
- * written down, by the node that leads.
+ * Checks whether this node has enough memory for the table to grow. The table's own limits affect the result of a
+ * command, so they are equal on all nodes regardless of memory. This limit is instead checked by the leader, before it
+ * appends a command.
  */
 final class TableMemoryLimit {
     static final long SESSION_BYTES = 600;
     private static final long LOCK_BYTES = 310;
     static final long CLAIM_BYTES = 290;
 
-    /** What is longer than that takes room of its own. */
+    /** Text beyond this length adds to the estimated size. */
     private static final int USUAL_TEXT = 25;
 
-    /** To count takes longer the more there is, so it is done the less often. */
+    /** The pause between counts, in nanoseconds. Counting a larger table takes longer, so it is done less often. */
     private static final long PAUSE = 100_000_000L;
 
     private static final long PAUSE_FOR_EACH = 2_000L;
@@ -31,12 +31,12 @@ final class TableMemoryLimit {
         this.most = most;
     }
 
-    /** Commands of others were applied meanwhile. */
+    /** Forces a new count, because commands from other leaders may have been applied. */
     void countAnew() {
         counted = false;
     }
 
-    /** Says whether a command may be written down: if it takes no room, was applied before, or there is room for it. */
+    /** Returns whether a command may be appended: it needs no memory, was applied before, or fits. */
     boolean has(Command command, LockTable table, long now) {
         long more = bytes(command);
         if (more == 0 || isKnown(command, table)) {
@@ -56,7 +56,7 @@ final class TableMemoryLimit {
         return PAUSE + PAUSE_FOR_EACH * (table.locks().size() + table.openSessions());
     }
 
-    /** Returns how much a command may add to the table. */
+    /** Returns how many bytes a command may add to the table. */
     private static long bytes(Command command) {
         if (command instanceof Command.OpenSession open) {
             return SESSION_BYTES + text(open.holder());
@@ -73,7 +73,7 @@ final class TableMemoryLimit {
         return 2L * Math.max(0, text.length() - USUAL_TEXT);
     }
 
-    /** What comes again is answered as before, and its sender may hold what he asked for. */
+    /** Returns whether a command is a repeat. It must get its original reply, because its sender may hold the lock. */
     private static boolean isKnown(Command command, LockTable table) {
         return command instanceof Command.OpenSession open
                 ? table.session(open.session()).isPresent()
@@ -91,7 +91,7 @@ final class TableMemoryLimit {
         return bytes;
     }
 
-    /** Returns what a lock takes without its claims. */
+    /** Returns the memory of a lock, excluding its claims. */
     static long lockBytes(LockView lock) {
         return LOCK_BYTES
                 + text(lock.name().value())

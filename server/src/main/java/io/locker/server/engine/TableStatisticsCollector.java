@@ -15,7 +15,7 @@ final class TableStatisticsCollector {
     private String after = "";
     private long scanned;
 
-    /** Scans the next page at a time of the table; returns the result of the last scan that came to its end. */
+    /** Scans the next page, at the given table time; returns the result of the last complete scan. */
     TableStatistics advance(LockTable table, long nowMicros) {
         List<LockName> page = table.names("", after, PAGE);
         for (LockName name : page) {
@@ -23,7 +23,7 @@ final class TableStatisticsCollector {
             after = name.value();
         }
         scanned += page.size();
-        // The second condition ends a scan that new names keep running away from.
+        // The second condition ends a scan that would never catch up with newly added names.
         if (page.size() < PAGE || scanned >= table.locks().size() + PAGE) {
             long bytes = partial.bytes() + table.openSessions() * TableMemoryLimit.SESSION_BYTES;
             complete =

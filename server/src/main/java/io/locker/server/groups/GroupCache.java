@@ -59,7 +59,7 @@ public final class GroupCache implements AutoCloseable {
         return cache;
     }
 
-    /** A look-up that hangs must not delay the expiry, so they share no thread. */
+    /** Runs a task on a new thread, so that a hanging look-up cannot delay the expiry. */
     private static void onNewThread(Runnable task) {
         DaemonThreads.start("locker-groups", task);
     }
@@ -120,7 +120,7 @@ public final class GroupCache implements AutoCloseable {
         });
     }
 
-    /** Logs each trouble once, and its end; the empty text says that there is none. */
+    /** Logs each problem once, and the recovery from it. An empty string means that there is no problem. */
     private void report(String now) {
         if (now.equals(trouble)) {
             return;

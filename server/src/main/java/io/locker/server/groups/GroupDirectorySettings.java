@@ -57,12 +57,12 @@ public record GroupDirectorySettings(BackendUri address, Set<String> groups) {
         };
     }
 
-    /** How long after one look-up the next begins. */
+    /** Returns the interval between look-ups. */
     Duration refresh() {
         return seconds(REFRESH, "30");
     }
 
-    /** How long an answer counts while the directory gives no new one. */
+    /** Returns how long a response stays valid while the directory does not respond. */
     Duration maxAge() {
         return seconds(MAX_AGE, "900");
     }

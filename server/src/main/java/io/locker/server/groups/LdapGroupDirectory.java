@@ -39,10 +39,10 @@ import javax.net.ssl.SSLSocketFactory;
  * It follows no referrals, and reads its files anew for each look-up.
  *
  * @param server the server
- * @param ldaps whether the connection begins with TLS, trusting whom Java trusts
+ * @param ldaps whether the connection begins with TLS, using Java's default trust store
  * @param startTlsCa the authorities to trust after StartTLS; empty for no StartTLS
  * @param base the entry below which the groups are
- * @param login who asks; empty for anonymous
+ * @param login the bind credentials; empty for anonymous
  */
 record LdapGroupDirectory(
         HostPort server, boolean ldaps, Optional<Path> startTlsCa, LdapName base, Optional<Login> login)
@@ -167,7 +167,9 @@ record LdapGroupDirectory(
         }
     }
 
-    /** A name that two groups have counts as none: else whoever may add a group anywhere could join any other. */
+    /**
+     * Treats an ambiguous group name as missing. Otherwise anyone who may create a group could join any other group.
+     */
     @SuppressWarnings("BanJNDI") // The search returns attributes and no objects, so nothing is deserialized.
     private Optional<Set<String>> search(LdapContext context, String group) throws NamingException {
         SearchControls controls = new SearchControls();

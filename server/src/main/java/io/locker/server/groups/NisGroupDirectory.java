@@ -31,7 +31,7 @@ record NisGroupDirectory(NisAddress address) implements UserGroupDirectory {
         return members;
     }
 
-    /** The users in a line of group(5); none if it is no such line. */
+    /** Returns the users in a line of group(5); empty if the line is malformed. */
     static Set<String> usersOf(String line) {
         String[] fields = line.split(":", -1);
         if (fields.length != FIELDS) {

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 
-/** A directory service that knows who is in a group. */
+/** A directory service that provides the members of groups. */
 interface UserGroupDirectory {
     /** How long to wait for an answer. */
     Duration TIMEOUT = Duration.ofSeconds(10);
@@ -14,10 +14,10 @@ interface UserGroupDirectory {
      * Asks for the members of groups.
      *
      * @return the users of each group that exists
-     * @throws IOException if the directory gives no whole answer
+     * @throws IOException if the directory gives no complete response
      */
     Map<String, Set<String>> members(Set<String> groups) throws IOException;
 
-    /** Says whether the answers travel by TLS or stay on this machine, so that nobody on the way can forge them. */
+    /** Returns whether responses use TLS or stay on this machine, so that they cannot be forged in transit. */
     boolean isProtected();
 }

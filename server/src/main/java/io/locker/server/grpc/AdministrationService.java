@@ -14,7 +14,7 @@ import io.locker.statemachine.Reply;
 import io.locker.wire.proto.AdministrationGrpc;
 import io.locker.wire.proto.Proto;
 
-/** Single questions: each is a connection that says one thing and goes. */
+/** The unary gRPC calls. Each opens a connection to the engine, sends one call, and closes it. */
 final class AdministrationService extends AdministrationGrpc.AdministrationImplBase {
     private static final int USUAL_NAMES = 100;
     private static final int MOST_NAMES = 1_000;
@@ -27,7 +27,7 @@ final class AdministrationService extends AdministrationGrpc.AdministrationImplB
         this.endpoint = endpoint;
     }
 
-    /** Makes the call of a question; throws IllegalArgumentException if the question makes no sense. */
+    /** Converts a request to a call; throws IllegalArgumentException if the request is invalid. */
     private interface CallFactory {
         ServiceCall call();
     }
@@ -49,18 +49,18 @@ final class AdministrationService extends AdministrationGrpc.AdministrationImplB
         ask(
                 client,
                 () -> new ServiceCall.InspectLock(1, new LockName(request.getLock())),
-                word -> word instanceof LockInspected looked
+                message -> message instanceof LockInspected inspected
                         ? Proto.LookResponse.newBuilder()
-                                .setDocument(looked.document())
-                                .setWaiting(looked.waiting())
-                                .setNow(looked.now())
+                                .setDocument(inspected.document())
+                                .setWaiting(inspected.waiting())
+                                .setNow(inspected.now())
                                 .build()
                         : null);
     }
 
     @Override
     public void listNames(Proto.ListNamesRequest request, StreamObserver<Proto.ListNamesResponse> client) {
-        ask(client, () -> listing(request), word -> word instanceof NamesListed listed ? names(listed) : null);
+        ask(client, () -> listing(request), message -> message instanceof NamesListed listed ? names(listed) : null);
     }
 
     private static ServiceCall listing(Proto.ListNamesRequest request) {
@@ -83,7 +83,7 @@ final class AdministrationService extends AdministrationGrpc.AdministrationImplB
         ask(
                 client,
                 () -> breaking(request),
-                word -> word instanceof CommandExecuted replied
+                message -> message instanceof CommandExecuted replied
                         ? Proto.BreakResponse.newBuilder()
                                 .setBroken(replied.reply() instanceof Reply.Done)
                                 .build()

@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Sends a back-up, as fast as the client takes it. */
+/** Streams a back-up to a client, with flow control. */
 final class BackupStream {
     private final ServerCallStreamObserver<Proto.BackUpPart> client;
-    private final ReentrantLock guard = new ReentrantLock();
-    private Iterator<byte[]> rest = List.<byte[]>of().iterator();
+    private final ReentrantLock mutex = new ReentrantLock();
+    private Iterator<byte[]> remaining = List.<byte[]>of().iterator();
     private final CompletableFuture<Void> sent = new CompletableFuture<>();
     private boolean begun;
     private boolean over;
 
-    /** On the thread that begins the call. */
+    /** Must be called on the thread that starts the gRPC call. */
     BackupStream(ServerCallStreamObserver<Proto.BackUpPart> client) {
         this.client = client;
         client.setOnReadyHandler(this::send);
@@ -30,49 +30,49 @@ final class BackupStream {
         });
     }
 
-    /** Completes when the last part is sent, or fails. A lock may be held then, so go on with another thread. */
+    /** Completes when the last part is sent, or fails. A lock may be held then, so continue on another thread. */
     CompletableFuture<Void> sent() {
         return sent;
     }
 
-    /** This is what is sent. */
+    /** Starts sending the given chunks. */
     void begin(List<byte[]> chunks) {
-        guard.lock();
+        mutex.lock();
         try {
-            rest = over ? rest : chunks.iterator();
+            remaining = over ? remaining : chunks.iterator();
             begun = true;
             sendGuarded();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
     private void send() {
-        guard.lock();
+        mutex.lock();
         try {
             sendGuarded();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
     private void sendGuarded() {
         while (begun && !over && client.isReady()) {
-            if (!rest.hasNext()) {
+            if (!remaining.hasNext()) {
                 over = true;
                 client.onCompleted();
                 sent.complete(null);
                 return;
             }
             client.onNext(Proto.BackUpPart.newBuilder()
-                    .setBytes(UnsafeByteOperations.unsafeWrap(rest.next()))
+                    .setBytes(UnsafeByteOperations.unsafeWrap(remaining.next()))
                     .build());
         }
     }
 
-    /** Ends it, if it is not over. */
+    /** Fails the stream, unless it has already ended. */
     void fail(StatusRuntimeException why) {
-        guard.lock();
+        mutex.lock();
         try {
             if (!over) {
                 sent.completeExceptionally(why);
@@ -80,11 +80,11 @@ final class BackupStream {
                 client.onError(why);
             }
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
-    /** Another one was asked for; what this one has would take twice the room. */
+    /** Aborts this stream in favour of a newer request, because two back-ups would need twice the memory. */
     void giveWay() {
         fail(Status.ABORTED
                 .withDescription("A newer back-up request replaced this one.")
@@ -92,12 +92,12 @@ final class BackupStream {
     }
 
     private void drop() {
-        guard.lock();
+        mutex.lock();
         try {
             over = true;
-            rest = List.<byte[]>of().iterator();
+            remaining = List.<byte[]>of().iterator();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 }

@@ -25,11 +25,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream of a client, on a connection.
+ * One client's gRPC stream, attached to a connection to the engine.
  *
- * <p>Calls are passed on by the thread of the connection. What is said is written by whoever says it if the client
- * takes it, and else waits; whatever waits goes out together. Nothing more is read while too many calls are unanswered,
- * so a client that sends faster than it is served waits, and its connection with it, but nobody else.
+ * <p>The network thread forwards the calls. The thread that produces a message writes it if the client is ready;
+ * otherwise it is buffered, and buffered messages are sent together. Reading pauses while too many calls are pending,
+ * so a client that sends too fast slows down only itself and its network connection.
  */
 final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     private static final System.Logger LOG = System.getLogger(ClientStream.class.getName());
@@ -37,7 +37,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     private final ServerCallStreamObserver<Proto.Words> client;
     private final GrpcEndpoint endpoint;
     private final EndpointLimits limits;
-    private final ReentrantLock guard = new ReentrantLock();
+    private final ReentrantLock mutex = new ReentrantLock();
     private final SendBuffer unsent = new SendBuffer();
     private @Nullable ClientConnection clientConnection;
     private boolean open;
@@ -69,12 +69,12 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
         try {
             ClientConnection made = acceptor.connect(this);
             boolean already;
-            guard.lock();
+            mutex.lock();
             try {
                 clientConnection = made;
                 already = gone;
             } finally {
-                guard.unlock();
+                mutex.unlock();
             }
             if (already) {
                 endpoint.aside(made::close);
@@ -102,7 +102,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
                         .setMaxFrameBytes(limits.frameBytes())
                         .setMaxCalls(limits.calls()))
                 .build();
-        guard.lock();
+        mutex.lock();
         try {
             if (ended) {
                 return;
@@ -110,21 +110,21 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
             client.onNext(Proto.Words.newBuilder().addWords(welcome).build());
             open = true;
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         send();
         client.request(1);
     }
 
     @Override
-    public void onNext(Proto.Calls message) {
-        if (message.getSerializedSize() > limits.frameBytes()) {
-            endWith(GrpcErrors.large(message.getSerializedSize(), limits.frameBytes()));
+    public void onNext(Proto.Calls frame) {
+        if (frame.getSerializedSize() > limits.frameBytes()) {
+            endWith(GrpcErrors.large(frame.getSerializedSize(), limits.frameBytes()));
             return;
         }
-        List<ServiceCall> calls = new ArrayList<>(message.getCallsCount());
+        List<ServiceCall> calls = new ArrayList<>(frame.getCallsCount());
         List<Proto.Word> refused = new ArrayList<>();
-        for (Proto.Call call : message.getCallsList()) {
+        for (Proto.Call call : frame.getCallsList()) {
             try {
                 calls.add(ServiceCallCodec.read(call));
             } catch (IllegalArgumentException e) {
@@ -134,18 +134,18 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
         }
         boolean more;
         ClientConnection told;
-        guard.lock();
+        mutex.lock();
         try {
             told = ended ? null : clientConnection;
             unsent.add(refused);
-            if (message.getPing() != 0) {
-                unsent.pong(message.getPing());
+            if (frame.getPing() != 0) {
+                unsent.pong(frame.getPing());
             }
             unanswered += calls.size();
             more = unanswered < limits.calls();
             withheld = !more;
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         if (told != null && !calls.isEmpty()) {
             tell(told, calls);
@@ -165,16 +165,16 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     }
 
     @Override
-    public void deliver(List<ServiceMessage> words) {
-        List<Proto.Word> written = new ArrayList<>(words.size());
+    public void deliver(List<ServiceMessage> messages) {
+        List<Proto.Word> written = new ArrayList<>(messages.size());
         int answers = 0;
-        for (ServiceMessage word : words) {
-            written.add(ServiceMessageCodec.write(word));
-            answers += word instanceof ServiceMessage.Response ? 1 : 0;
+        for (ServiceMessage message : messages) {
+            written.add(ServiceMessageCodec.write(message));
+            answers += message instanceof ServiceMessage.Response ? 1 : 0;
         }
         boolean more;
         boolean slow;
-        guard.lock();
+        mutex.lock();
         try {
             if (ended) {
                 return;
@@ -186,7 +186,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
             withheld &= !more;
             slow = unsent.bytes() > limits.unsentBytes();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         if (slow) {
             endWith(GrpcErrors.slow(limits.unsentBytes()));
@@ -196,11 +196,11 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     }
 
     private void send() {
-        guard.lock();
+        mutex.lock();
         try {
             sendGuarded();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
@@ -216,11 +216,11 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
 
     @Override
     public long unsentBytes() {
-        guard.lock();
+        mutex.lock();
         try {
             return unsent.bytes();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
@@ -235,7 +235,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     }
 
     private void endWith(StatusRuntimeException why) {
-        guard.lock();
+        mutex.lock();
         try {
             if (ended) {
                 return;
@@ -245,22 +245,22 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
             unsent.clear();
             client.onError(why);
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         endpoint.aside(this::leave);
     }
 
-    /** However the stream ended: what serves it hears of that once. */
+    /** Notifies the engine exactly once that the stream has ended, whatever the cause. */
     private void leave() {
         ClientConnection leaving;
-        guard.lock();
+        mutex.lock();
         try {
             leaving = gone ? null : clientConnection;
             gone = true;
             ended = true;
             unsent.clear();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         endpoint.left(this);
         if (leaving != null) {
@@ -268,23 +268,23 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
         }
     }
 
-    /** The client broke the stream off. */
+    /** Called when the client has aborted the stream. */
     @Override
     public void onError(Throwable why) {
         leave();
     }
 
-    /** The client has said all that it wanted to say. */
+    /** Called when the client has finished sending. */
     @Override
     public void onCompleted() {
-        guard.lock();
+        mutex.lock();
         try {
             if (!ended) {
                 ended = true;
                 client.onCompleted();
             }
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         leave();
     }

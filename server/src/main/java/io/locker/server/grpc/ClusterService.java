@@ -25,7 +25,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** How the node stands, and changes of who takes part. */
+/** The gRPC service for the node's status and for membership changes. */
 final class ClusterService extends ClusterGrpc.ClusterImplBase {
     private final NodeAdministration node;
     private final ClientAuthenticator admission;
@@ -141,7 +141,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         return why instanceof CompletionException && why.getCause() != null ? why.getCause() : why;
     }
 
-    /** Returns null, and has told the client why, unless it may administer. */
+    /** Returns the administrator, or null after sending an error to a client that is not one. */
     private @Nullable Administrator administrator(StreamObserver<?> client) {
         try {
             return admission.requireAdministrator(CredentialsInterceptor.credentials());
@@ -153,7 +153,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         return null;
     }
 
-    /** Only the node that leads changes anything. */
+    /** Performs a change, which only the leader can do. */
     private <T extends Message> void change(
             StreamObserver<T> client, String what, Supplier<CompletableFuture<Void>> change, T done) {
         Administrator user = administrator(client);

@@ -18,19 +18,19 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** Notes with each call what the client shows, for whoever takes the call on its first thread. */
+/** Attaches the client's credentials to each call, for the handler to read on the call's initial thread. */
 final class CredentialsInterceptor implements ServerInterceptor {
     private static final Context.Key<Credentials> CREDENTIALS = Context.key("locker-credentials");
     private static final Credentials NONE = new Credentials("", null, null);
     private static final Context.Key<Duration> PATIENCE = Context.key("locker-patience");
 
-    /** Returns what the client of the present call shows. */
+    /** Returns the credentials of the current call. */
     static Credentials credentials() {
         Credentials shown = CREDENTIALS.get();
         return shown == null ? NONE : shown;
     }
 
-    /** Returns for how long the client of the present call would rather wait than be sent away. */
+    /** Returns how long the client of the current call is willing to wait for a leader before it is redirected. */
     static Duration maxWait() {
         Duration said = PATIENCE.get();
         return said == null ? Duration.ZERO : said;
@@ -70,7 +70,7 @@ final class CredentialsInterceptor implements ServerInterceptor {
             Certificate[] shown = session.getPeerCertificates();
             return shown.length > 0 && shown[0] instanceof X509Certificate first ? first : null;
         } catch (SSLPeerUnverifiedException e) {
-            return null; // it has shown none
+            return null; // the client presented no certificate
         }
     }
 }

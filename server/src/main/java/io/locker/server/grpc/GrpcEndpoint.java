@@ -46,7 +46,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private static final Duration PONG_WITHIN = Duration.ofSeconds(5);
     private static final Duration HANDSHAKE_WITHIN = Duration.ofSeconds(10);
     private static final Duration SHORTEST_PING = Duration.ofMillis(500);
-    /** Who is held longer had better ask another node: this one may be cut off from those that choose. */
+    /** The maximum wait for a leader. After that a client should try another node, as this one may be partitioned. */
     private static final Duration LONGEST_HOLD = Duration.ofSeconds(1);
 
     private final Settings settings;
@@ -100,9 +100,9 @@ public final class GrpcEndpoint implements AutoCloseable {
                 .workerEventLoopGroup(serving)
                 .channelFactory(
                         settings.tls().isPresent() ? PlainTextRefusal::serverChannel : NioServerSocketChannel::new)
-                // Nothing that is done for a client blocks.
+                // No handler blocks.
                 .directExecutor()
-                // What is larger still is not read at all, and the library gives no reason.
+                // gRPC rejects a message above this size without reading it, and without a useful reason.
                 .maxInboundMessageSize(2 * settings.limits().frameBytes())
                 .maxConcurrentCallsPerConnection(settings.limits().streams())
                 .keepAliveTime(PING_AFTER.toNanos(), TimeUnit.NANOSECONDS)
@@ -183,7 +183,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         return settings.clients().server();
     }
 
-    /** Returns where clients reach these nodes, as far as that is known. */
+    /** Returns the client addresses of those nodes for which they are known. */
     Map<String, String> addresses(List<String> nodes) {
         Map<String, String> known = new HashMap<>();
         for (String name : nodes) {
@@ -195,22 +195,22 @@ public final class GrpcEndpoint implements AutoCloseable {
         return known;
     }
 
-    /** What is told to whoever comes to a node that does not serve. */
+    /** Returns the error for a client that reaches a node that does not serve. */
     StatusRuntimeException elsewhere(String why, Optional<String> leader) {
         return GrpcErrors.elsewhere(why, leader.map(settings.clients().addresses()));
     }
 
-    /** Runs what must not be run by whoever says something. */
+    /** Runs a task on a separate thread, because it must not run on a thread that delivers messages. */
     void aside(Runnable task) {
         try {
             aside.execute(task);
         } catch (RejectedExecutionException e) {
-            // It is closed, and whoever says something still may know.
+            // The endpoint is closed, so the calling thread may run the task itself.
             task.run();
         }
     }
 
-    /** Does something again once this node serves or knows who does, or when the time is over. */
+    /** Runs a retry once this node serves or knows the leader, or when the wait times out. */
     void hold(Duration atMost, Runnable again) {
         Duration time = atMost.compareTo(LONGEST_HOLD) < 0 ? atMost : LONGEST_HOLD;
         CompletableFuture<Void> unused = node.settled()
@@ -233,7 +233,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         streams.remove(stream);
     }
 
-    /** Lines. */
+    /** The gRPC service for session streams. */
     private final class SessionService extends LocksGrpc.LocksImplBase {
         private final ConnectionAcceptor acceptor;
 
@@ -279,7 +279,7 @@ public final class GrpcEndpoint implements AutoCloseable {
         Server unused = server.shutdownNow();
         Future<?> accepted = accepting.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         Future<?> served = serving.shutdownGracefully(0, 1, TimeUnit.SECONDS);
-        // Until then the port is taken, and a node that starts again at once could not listen.
+        // The port stays bound until then, so a node that restarts immediately could not listen.
         boolean unusedWait = accepted.awaitUninterruptibly(2, TimeUnit.SECONDS);
         boolean unusedWaitToo = served.awaitUninterruptibly(2, TimeUnit.SECONDS);
         aside.shutdown();

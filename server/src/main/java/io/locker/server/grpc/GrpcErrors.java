@@ -11,18 +11,18 @@ import io.locker.server.access.NotAuthenticatedException;
 import io.locker.wire.GrpcMetadataKeys;
 import java.util.Optional;
 
-/** How a stream or a single question ends when it is not to go on. */
+/** The gRPC errors with which a stream or a unary call ends. */
 final class GrpcErrors {
     private GrpcErrors() {}
 
-    /** This node serves no longer; the other one may. */
+    /** Returns the error for a node that no longer serves, with the leader if it is known. */
     static StatusRuntimeException elsewhere(String why, Optional<String> leader) {
         Metadata trailers = new Metadata();
         trailers.put(GrpcMetadataKeys.LEADER, leader.orElse(""));
         return Status.UNAVAILABLE.withDescription(why).asRuntimeException(trailers);
     }
 
-    /** Nobody knows who comes. */
+    /** Returns the error for a client that is not authenticated. */
     static StatusRuntimeException unknown(NotAuthenticatedException why) {
         return Status.UNAUTHENTICATED.withDescription(why.getMessage()).asRuntimeException();
     }

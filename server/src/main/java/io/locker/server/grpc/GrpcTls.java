@@ -16,7 +16,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 
-/** TLS for gRPC: each connection begins with what the files say at that time. */
+/** A TLS context for gRPC that uses the current certificate files for each new connection. */
 final class GrpcTls extends SslContext {
     private final Supplier<SslContext> present;
 
@@ -54,7 +54,7 @@ final class GrpcTls extends SslContext {
         return present.get().cipherSuites();
     }
 
-    /** Deprecated by the library, which asks for it all the same. */
+    /** Deprecated by Netty, which nevertheless requires it. */
     @Override
     @SuppressWarnings("deprecation")
     public ApplicationProtocolNegotiator applicationProtocolNegotiator() {

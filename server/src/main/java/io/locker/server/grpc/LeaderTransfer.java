@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * One transfer of the leadership, until another node leads. The log only asks the other node to begin an election, and
- * reports neither that node's silence nor the result. So this class looks at the log until it sees the result.
+ * reports neither that node's silence nor the result. So this class polls the log's status until it sees the result.
  */
 final class LeaderTransfer {
-    private static final long LOOK_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
     private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(20);
@@ -37,20 +37,20 @@ final class LeaderTransfer {
 
     /** Returns a future that completes when the target leads, or fails with a {@link LogException}. */
     CompletableFuture<Void> start() {
-        lookAfter(0);
+        pollAfter(0);
         return result;
     }
 
-    private void lookAfter(long millis) {
+    private void pollAfter(long millis) {
         var unused = CompletableFuture.runAsync(
-                        this::look, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS))
+                        this::poll, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS))
                 .exceptionally(why -> {
                     result.completeExceptionally(why);
                     return null;
                 });
     }
 
-    private void look() {
+    private void poll() {
         ServerStatus status = node.status();
         LogStatus log = status.log();
         String leader = log.leader().orElse("");
@@ -64,11 +64,13 @@ final class LeaderTransfer {
         } else if (status.serves() && (!asked || time.nanos() - askedAt > RETRY_NANOS)) {
             ask(log);
         } else {
-            lookAfter(LOOK_MILLIS);
+            pollAfter(POLL_MILLIS);
         }
     }
 
-    /** A silent member is not asked, because the leader serves nobody while it waits for one. */
+    /**
+     * Requests the transfer. Skips unresponsive members, because the leader serves no clients while it waits for one.
+     */
     private void ask(LogStatus log) {
         List<String> candidates = log.members().stream()
                 .filter(member -> target.isEmpty() ? !member.equals(log.address()) : member.equals(target))
@@ -87,17 +89,17 @@ final class LeaderTransfer {
                         : "The node is not responding to the leader.";
                 throw failure(sentence, " leader=" + log.address());
             }
-            lookAfter(LOOK_MILLIS);
+            pollAfter(POLL_MILLIS);
             return;
         }
         asked = true;
         askedAt = time.nanos();
         boolean anyWillDo = target.isEmpty() && responding.equals(candidates);
-        // A log that is busy refuses, and is asked again.
+        // A busy log refuses the request, which is then retried.
         var unused = node.stopDeferring()
                 .thenComposeAsync(written ->
                         anyWillDo ? node.log().handOver() : node.log().transferTo(responding.get(0)))
-                .whenComplete((nothing, why) -> lookAfter(LOOK_MILLIS));
+                .whenComplete((nothing, why) -> pollAfter(POLL_MILLIS));
     }
 
     private LogException failure(String sentence, String fields) {

@@ -6,19 +6,19 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What waits to be sent to a client. Not safe for use by several threads. */
+/** The messages that wait to be sent to a client. Not thread-safe. */
 final class SendBuffer {
-    /** What can be split is split above this, so that nothing else has to wait long. */
+    /** The size above which frames are split where possible, so that other messages are not delayed for long. */
     private static final int FRAME_BYTES = 1 << 20;
 
-    private final Deque<Proto.Word> words = new ArrayDeque<>();
+    private final Deque<Proto.Word> messages = new ArrayDeque<>();
     private long bytes;
     private long pong;
 
     void add(List<Proto.Word> more) {
-        for (Proto.Word word : more) {
-            words.add(word);
-            bytes += word.getSerializedSize();
+        for (Proto.Word message : more) {
+            messages.add(message);
+            bytes += message.getSerializedSize();
         }
     }
 
@@ -31,29 +31,29 @@ final class SendBuffer {
     }
 
     void clear() {
-        words.clear();
+        messages.clear();
         bytes = 0;
         pong = 0;
     }
 
-    /** Returns the next message; null if there is nothing to say. */
+    /** Returns the next frame, or null if the buffer is empty. */
     Proto.@Nullable Words next() {
-        if (words.isEmpty() && pong == 0) {
+        if (messages.isEmpty() && pong == 0) {
             return null;
         }
-        Proto.Words.Builder message = Proto.Words.newBuilder().setPong(pong);
+        Proto.Words.Builder frame = Proto.Words.newBuilder().setPong(pong);
         pong = 0;
         int size = 0;
-        for (Proto.Word word = words.peek(); word != null; word = words.peek()) {
-            int more = word.getSerializedSize();
+        for (Proto.Word message = messages.peek(); message != null; message = messages.peek()) {
+            int more = message.getSerializedSize();
             if (size > 0 && size + more > FRAME_BYTES) {
                 break;
             }
-            message.addWords(word);
-            words.remove();
+            frame.addWords(message);
+            messages.remove();
             size += more;
         }
         bytes -= size;
-        return message.build();
+        return frame.build();
     }
 }

@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A question with one answer, as a sink.
+ * A sink for a call with a single response.
  *
- * @param <T> what the client hears
+ * @param <T> the type of the gRPC response
  */
 final class UnaryCall<T> implements MessageSink {
     private final ServerCallStreamObserver<T> client;
@@ -30,9 +30,9 @@ final class UnaryCall<T> implements MessageSink {
     private final AtomicReference<@Nullable ClientConnection> clientConnection = new AtomicReference<>();
 
     /**
-     * Makes what the client hears of an answer.
+     * Converts the engine's response to the gRPC response.
      *
-     * @param <T> what the client hears
+     * @param <T> the type of the gRPC response
      */
     interface Translation<T> {
         @Nullable
@@ -82,11 +82,11 @@ final class UnaryCall<T> implements MessageSink {
     }
 
     @Override
-    public void deliver(List<ServiceMessage> words) {
-        for (ServiceMessage word : words) {
-            if (word instanceof ServiceMessage.Failed failed) {
+    public void deliver(List<ServiceMessage> messages) {
+        for (ServiceMessage message : messages) {
+            if (message instanceof ServiceMessage.Failed failed) {
                 fail(GrpcErrors.failed(failed.why()));
-            } else if (word instanceof ServiceMessage.Response answer) {
+            } else if (message instanceof ServiceMessage.Response answer) {
                 answered(answer);
             }
         }

@@ -12,7 +12,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a request with its body; one that is too large goes on without body, as one that failed. */
+/** Aggregates a request with its body. An oversized request is passed on without its body, marked as failed. */
 final class BoundedBodyAggregator extends HttpObjectAggregator {
 
     /** Marks a request whose body is too large. */

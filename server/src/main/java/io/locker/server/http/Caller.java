@@ -23,11 +23,11 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who sent a request, directly or through a follower.
+ * The sender of a request, received directly or through a follower.
  *
- * <p>The leader checks a forwarded token like any other. It takes a follower's word only for the fact that the caller
- * owns a certificate, and only on a connection on which the follower proved to be a node. The follower's own
- * certificate never names a user.
+ * <p>The leader checks a forwarded token like any other. It trusts a follower only to assert that the caller owns a
+ * certificate, and only on a connection on which the follower proved to be a node. The follower's own certificate never
+ * names a user.
  */
 final class Caller {
     private static final String FORWARDED_FOR = "Locker-Forwarded-For";
@@ -91,7 +91,7 @@ final class Caller {
         return chain;
     }
 
-    /** Returns the caller's address, for people. Anybody can claim one, so nothing is decided by it. */
+    /** Returns the caller's address, for display only, because it can be forged. */
     String address() {
         return forwardedFor == null ? connectedFrom : forwardedFor;
     }
@@ -105,7 +105,7 @@ final class Caller {
         return new Credentials(from, authorization, chain.isEmpty() ? null : chain.get(0));
     }
 
-    /** Adds the headers by which the leader knows this caller. */
+    /** Adds the headers that identify this caller to the leader. */
     void addTo(HttpHeaders headers) throws CertificateException {
         headers.set(FORWARDED_FOR, address());
         if (authorization != null) {

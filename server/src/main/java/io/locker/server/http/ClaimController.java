@@ -25,15 +25,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What clients want of claims. The engine carries out each numbered request of a session once; a request of HTTP has
- * two numbers there, the second of which undoes it.
+ * Handles the HTTP requests for claims. The engine executes each numbered request of a session once. An HTTP request
+ * uses two such numbers: one for the command, and one for undoing it.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
+@SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class ClaimController {
-    /** So many requests of a session back, the engine forgets what it answered. */
+    /** The number of a session's recent requests for which the engine remembers its replies. */
     private static final long WINDOW = 5_000;
 
-    /** Sessions that were given back and are remembered for a moment. */
+    /** The maximum number of sessions that are kept briefly after their hold was released. */
     private static final int MOST_REMEMBERED = 10_000;
 
     private final HttpLimits.Serving limits;
@@ -77,7 +77,7 @@ final class ClaimController {
         return new RequestId(request.session().id(), number, request.number() == 1 ? 0 : done);
     }
 
-    /** Returns what gives a claim up that nobody was told of. */
+    /** Returns the command that withdraws a claim that was never reported to the client. */
     static Command undoing(ClaimRequestParameters operation) {
         ClaimId claim = operation.id();
         return operation.session().ofOneHold()
@@ -85,7 +85,7 @@ final class ClaimController {
                 : new Command.Withdraw(new RequestId(claim.session(), 2 * claim.number() + 1, 0), claim);
     }
 
-    /** Says how a claim stands. */
+    /** Returns the state of a claim, as a reply. */
     static Reply standing(SessionResumed resumed, LockName name, ClaimId claim) {
         for (ClaimStatus standing : resumed.standings()) {
             if (standing.claim().equals(claim) && standing.lock().equals(name)) {
@@ -131,7 +131,7 @@ final class ClaimController {
         }));
     }
 
-    /** Ends the session of a hold that was given back, when nobody will ask about it any more. */
+    /** Closes the session of a released hold, after the grace period in which the client may repeat the release. */
     private void forgetLater(EngineConnection connection, Exchange exchange, HttpSessionId session) {
         if (remembered.incrementAndGet() > MOST_REMEMBERED) {
             remembered.decrementAndGet();
@@ -144,21 +144,22 @@ final class ClaimController {
         });
     }
 
-    /** Ends a session, and all that it has; if that does not arrive, it ends by itself. */
+    /** Closes a session with all its claims. If the command is lost, the session expires instead. */
     void close(EngineConnection connection, EventExecutor loop, HttpSessionId session) {
         connection.reply(loop, new Command.CloseSession(session.id())).exceptionally(failure -> Reply.UNKNOWN);
     }
 
     void tellBusy(Exchange exchange, EngineConnection connection, ClaimRequestParameters operation) {
-        look(connection, exchange.loop(), operation.name())
-                .whenComplete(exchange.then(looked -> exchange.fail(ProblemMapper.busy(
+        inspectLock(connection, exchange.loop(), operation.name())
+                .whenComplete(exchange.then(inspected -> exchange.fail(ProblemMapper.busy(
                         operation.name(),
-                        ServiceMessageTranslator.lock(operation.name(), looked),
-                        looked.waiting(),
-                        looked.now()))));
+                        ServiceMessageTranslator.lock(operation.name(), inspected),
+                        inspected.waiting(),
+                        inspected.now()))));
     }
 
-    static CompletableFuture<LockInspected> look(EngineConnection connection, EventExecutor loop, LockName name) {
+    static CompletableFuture<LockInspected> inspectLock(
+            EngineConnection connection, EventExecutor loop, LockName name) {
         return connection
                 .ask(loop, id -> new ServiceCall.InspectLock(id, name), false)
                 .thenApply(LockInspected.class::cast);

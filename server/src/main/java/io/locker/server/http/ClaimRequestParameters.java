@@ -8,28 +8,28 @@ import io.locker.statemachine.ClaimOrigin;
 import java.time.Duration;
 
 /**
- * What a request wants of a claim.
+ * The parameters of a request for a claim.
  *
  * @param name the lock
  * @param session the session of the claim
  * @param id the claim
- * @param maxWait how long to wait before it is answered
- * @param kind what kind of request it is
+ * @param maxWait how long to wait before responding
+ * @param kind the kind of request
  */
 record ClaimRequestParameters(LockName name, HttpSessionId session, ClaimId id, Duration maxWait, Kind kind) {
     private static final Duration RECALL = Duration.ofMillis(ClaimOrigin.RECALL_MILLIS);
 
     /** Kinds of requests. */
     enum Kind {
-        /** Have it now or not at all. */
+        /** Acquires the lock only if it is available now. */
         TRY,
-        /** Have it in time or not at all. */
+        /** Waits for the lock, and withdraws the claim on timeout. */
         WAIT,
-        /** Wait longer than one request may; go on waiting by the next. */
+        /** Waits longer than one request may last; the next request continues the wait. */
         WAIT_ON,
-        /** Keep a place. */
+        /** Takes a place in the queue without waiting. */
         TICKET,
-        /** See how the place is. */
+        /** Checks or awaits an existing claim. */
         AWAIT
     }
 
@@ -53,7 +53,7 @@ record ClaimRequestParameters(LockName name, HttpSessionId session, ClaimId id, 
         return one.compareTo(other) < 0 ? one : other;
     }
 
-    /** Whether the request would give up before a client could give a kept lock back. */
+    /** Returns whether the request would time out before another client could return a kept lock. */
     boolean isTooShortToRecall() {
         return !staysInQueue() && maxWait.compareTo(RECALL) < 0;
     }
@@ -67,12 +67,12 @@ record ClaimRequestParameters(LockName name, HttpSessionId session, ClaimId id, 
         return kind != Kind.TRY;
     }
 
-    /** Whether the claim keeps its place when the request is answered without it. */
+    /** Returns whether the claim stays queued if the response is sent before the grant. */
     boolean staysInQueue() {
         return kind == Kind.WAIT_ON || kind == Kind.TICKET || kind == Kind.AWAIT;
     }
 
-    /** Whether the claim is given up when the client goes before it is answered. */
+    /** Returns whether the claim is withdrawn if the client disconnects before the response. */
     boolean endsWithClient() {
         return session.ofOneHold() && kind != Kind.TICKET && kind != Kind.AWAIT;
     }

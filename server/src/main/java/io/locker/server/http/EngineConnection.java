@@ -28,10 +28,10 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to the engine that many requests share. Calls go out in the order in which they are made; each answer,
- * and what happens, is told on the thread of whoever asked, in the order in which the engine said it.
+ * A connection to the engine that many requests share. Calls are sent in the order in which they are made. Responses
+ * and events are delivered on the caller's event loop, in the order in which the engine produced them.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // whoever asked is told how it ends
+@SuppressWarnings("FutureReturnValueIgnored") // the caller receives every outcome
 final class EngineConnection implements MessageSink {
     private final Duration replyTimeout;
     private final Map<Long, PendingCall> asked = new ConcurrentHashMap<>();
@@ -44,15 +44,15 @@ final class EngineConnection implements MessageSink {
     private volatile @Nullable ClientConnection clientConnection;
     private volatile @Nullable EngineUnavailableException over;
 
-    /** A call until it is answered. */
+    /** A call that awaits its response. */
     private record PendingCall(
             EventExecutor loop, LongFunction<ServiceCall> call, CompletableFuture<ServiceMessage.Response> answer) {
-        void tell(ServiceMessage.Response word) {
+        void tell(ServiceMessage.Response message) {
             loop.execute(() -> {
-                if (word instanceof ServiceMessage.Failed failed) {
+                if (message instanceof ServiceMessage.Failed failed) {
                     answer.completeExceptionally(failed.why());
                 } else {
-                    answer.complete(word);
+                    answer.complete(message);
                 }
             });
         }
@@ -63,10 +63,10 @@ final class EngineConnection implements MessageSink {
     }
 
     /**
-     * Makes a connection that is not open.
+     * Creates an unopened connection.
      *
-     * @param replyTimeout how long an answer may take
-     * @param whenOver told once, when it has ended
+     * @param replyTimeout the maximum wait for a response
+     * @param whenOver called once when the connection has ended
      */
     EngineConnection(Duration replyTimeout, Consumer<EngineConnection> whenOver) {
         this.replyTimeout = replyTimeout;
@@ -82,29 +82,29 @@ final class EngineConnection implements MessageSink {
         return over != null;
     }
 
-    /** Says whether nobody waits for anything on it. */
+    /** Returns whether no caller is waiting for anything on this connection. */
     boolean isIdle() {
         return asked.isEmpty() && outgoing.isEmpty() && claims.isEmpty() && sessions.isEmpty();
     }
 
-    /** Asks for a command to be carried out. */
+    /** Executes a command. */
     CompletableFuture<ServiceMessage.CommandExecuted> execute(EventExecutor loop, Command command) {
         return ask(loop, id -> new ServiceCall.ExecuteCommand(id, command), true)
                 .thenApply(ServiceMessage.CommandExecuted.class::cast);
     }
 
-    /** Asks for a command whose reply is all there is to know. */
+    /** Executes a command, and returns only its reply. */
     CompletableFuture<Reply> reply(EventExecutor loop, Command command) {
         return execute(loop, command).thenApply(ServiceMessage.CommandExecuted::reply);
     }
 
-    /** Asks how a session stands, and to be told what happens to it. */
+    /** Requests a session's state, and subscribes this connection to its events. */
     CompletableFuture<ServiceMessage.SessionResumed> resume(EventExecutor loop, String session) {
         return ask(loop, id -> new ServiceCall.ResumeSession(id, session), false)
                 .thenApply(ServiceMessage.SessionResumed.class::cast);
     }
 
-    /** Asks something. */
+    /** Sends a call. */
     CompletableFuture<ServiceMessage.Response> ask(
             EventExecutor loop, LongFunction<ServiceCall> call, boolean mayChange) {
         PendingCall one = queue(loop, call, mayChange);
@@ -123,7 +123,7 @@ final class EngineConnection implements MessageSink {
         PendingCall one = new PendingCall(loop, call, answer);
         ScheduledFuture<?> late =
                 loop.schedule(() -> late(answer, mayChange), replyTimeout.toMillis(), TimeUnit.MILLISECONDS);
-        answer.whenComplete((word, failure) -> late.cancel(false));
+        answer.whenComplete((message, failure) -> late.cancel(false));
         outgoing.add(one);
         return one;
     }
@@ -151,7 +151,10 @@ final class EngineConnection implements MessageSink {
         failAllIfOver();
     }
 
-    /** Wants to know what happens to the session of a claim, alone for this claim: who did before is replaced. */
+    /**
+     * Registers the only listener for a claim, replacing any earlier one. It receives the events of the claim's
+     * session.
+     */
     void listen(ClaimId claim, SessionListener listener) {
         SessionListener before = claims.put(claim, listener);
         if (before != null && !before.equals(listener)) {
@@ -161,10 +164,10 @@ final class EngineConnection implements MessageSink {
     }
 
     /**
-     * Asks for commands that make a claim, unless another one has begun to listen to it. That one may have given the
-     * claim up already, and nobody would end it a second time.
+     * Executes the commands that create a claim, unless another listener has replaced this one. That listener may have
+     * withdrawn the claim already, and nothing would withdraw it a second time.
      *
-     * @return an answer for each command; none if the listener was replaced
+     * @return a response for each command; empty if the listener was replaced
      */
     List<CompletableFuture<ServiceMessage.CommandExecuted>> executeAsListener(
             ClaimId claim, SessionListener listener, List<Command> commands) {
@@ -180,10 +183,10 @@ final class EngineConnection implements MessageSink {
     }
 
     /**
-     * Gives a claim up, unless another one listens to it by now. What that one asks for comes after the command, so
-     * that it cannot take away what the other one was told.
+     * Withdraws a claim, unless another listener has replaced this one. A later listener's calls follow the withdrawal,
+     * so it cannot revoke a grant that was reported to that listener.
      *
-     * @return the reply; never, if another one listens
+     * @return the reply; never completes if the listener was replaced
      */
     CompletableFuture<Reply> giveUp(ClaimId claim, SessionListener listener, Command command) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
@@ -207,13 +210,13 @@ final class EngineConnection implements MessageSink {
         return reply;
     }
 
-    /** Does not want to know any more. */
+    /** Removes a claim's listener. */
     void leave(ClaimId claim, SessionListener listener) {
         claims.remove(claim, listener);
         leave(claim.session(), listener);
     }
 
-    /** Wants to know what happens to a session, beside others. */
+    /** Adds a listener for the events of a session, which may have several. */
     void listen(String session, SessionListener listener) {
         sessions.compute(session, (key, present) -> {
             Set<SessionListener> listeners = present == null ? ConcurrentHashMap.newKeySet() : present;
@@ -226,7 +229,7 @@ final class EngineConnection implements MessageSink {
         }
     }
 
-    /** Does not want to know any more. */
+    /** Removes a session's listener. */
     void leave(String session, SessionListener listener) {
         sessions.computeIfPresent(session, (key, listeners) -> {
             listeners.remove(listener);
@@ -235,14 +238,14 @@ final class EngineConnection implements MessageSink {
     }
 
     @Override
-    public void deliver(List<ServiceMessage> words) {
-        for (ServiceMessage word : words) {
-            if (word instanceof ServiceMessage.Response answer) {
+    public void deliver(List<ServiceMessage> messages) {
+        for (ServiceMessage message : messages) {
+            if (message instanceof ServiceMessage.Response answer) {
                 PendingCall one = asked.remove(answer.id());
                 if (one != null) {
                     one.tell(answer);
                 }
-            } else if (word instanceof ServiceMessage.SessionEvent happened) {
+            } else if (message instanceof ServiceMessage.SessionEvent happened) {
                 happened(happened.event());
             }
         }
@@ -254,7 +257,7 @@ final class EngineConnection implements MessageSink {
         }
     }
 
-    /** Nothing waits here for clients: each request has its own bound. */
+    /** Returns 0, because this connection buffers nothing; each request has its own limit. */
     @Override
     public long unsentBytes() {
         return 0;
@@ -286,7 +289,7 @@ final class EngineConnection implements MessageSink {
         }
     }
 
-    /** Ends the connection from this side. */
+    /** Closes the connection from the HTTP side. */
     void close() {
         ClientConnection open = clientConnection;
         if (open != null) {

@@ -18,11 +18,11 @@ final class EngineConnectionCache {
     private final Map<ConnectionAcceptor, CompletableFuture<EngineConnection>> open = new ConcurrentHashMap<>();
 
     /**
-     * Makes none yet.
+     * Creates an empty cache.
      *
-     * @param opener opens connections, which may block for a moment
-     * @param replyTimeout how long an answer may take
-     * @param most how many there are at most
+     * @param opener the executor that opens connections, which may block briefly
+     * @param replyTimeout the maximum wait for a response
+     * @param most the maximum number of connections
      */
     EngineConnectionCache(Executor opener, Duration replyTimeout, int most) {
         this.opener = opener;
@@ -74,7 +74,7 @@ final class EngineConnectionCache {
         }
     }
 
-    /** Closes connections on which nobody waits for anything. */
+    /** Closes the idle connections. */
     private void closeIdle() {
         open.forEach((acceptor, connection) -> {
             EngineConnection ready = connection.getNow(null);

@@ -71,18 +71,18 @@ final class EngineLockSource implements LockSource {
     @Override
     public List<LockStatus> statusOf(List<LockName> names) {
         EngineConnection connection = connection();
-        List<CompletableFuture<LockInspected>> looks = names.stream()
-                .map(name -> ClaimController.look(connection, loop, name))
+        List<CompletableFuture<LockInspected>> inspections = names.stream()
+                .map(name -> ClaimController.inspectLock(connection, loop, name))
                 .toList();
         return IntStream.range(0, names.size())
-                .mapToObj(index -> status(names.get(index), read(looks.get(index))))
+                .mapToObj(index -> status(names.get(index), read(inspections.get(index))))
                 .toList();
     }
 
     /** The engine removes the claims of expired sessions, so the remaining sessions are alive. */
-    private static LockStatus status(LockName name, LockInspected looked) {
-        LockView lock = ServiceMessageTranslator.lock(name, looked);
-        LockInfo info = LockInfoFactory.of(lock, lock, looked.now());
+    private static LockStatus status(LockName name, LockInspected inspected) {
+        LockView lock = ServiceMessageTranslator.lock(name, inspected);
+        LockInfo info = LockInfoFactory.of(lock, lock, inspected.now());
         Map<String, Liveness> sessions = new HashMap<>();
         info.holders().forEach(holder -> sessions.put(holder.session(), Liveness.ALIVE));
         info.waiters().forEach(waiter -> sessions.put(waiter.session(), Liveness.ALIVE));
@@ -103,7 +103,7 @@ final class EngineLockSource implements LockSource {
         return await(result, BackendUnavailableException::new);
     }
 
-    /** Throws the engine's own failure, or else one that {@code failure} makes of a message and a cause. */
+    /** Waits for a result. Throws the engine's own exception, or else one that {@code failure} creates. */
     private static <T> T await(CompletableFuture<T> result, BiFunction<String, Throwable, LockException> failure) {
         try {
             return result.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);

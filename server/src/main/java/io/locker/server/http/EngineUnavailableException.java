@@ -3,7 +3,7 @@ package io.locker.server.http;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The node does not serve, or serves no more; perhaps another one does. */
+/** Thrown if this node does not serve clients, or has stopped doing so. Another node may. */
 final class EngineUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ final class EngineUnavailableException extends RuntimeException {
         this.leader = leader.orElse(null);
     }
 
-    /** Returns where clients reach the node that leads. */
+    /** Returns the leader's client address. */
     Optional<String> leader() {
         return Optional.ofNullable(leader);
     }

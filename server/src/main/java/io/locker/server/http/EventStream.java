@@ -22,10 +22,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Server-sent events to one client, on the thread of its connection. A client that does not read them is cut off. */
-@SuppressWarnings("FutureReturnValueIgnored") // how writing ends shows in the connection
+/**
+ * A stream of server-sent events to one client, used on its connection's thread. A client that stops reading is
+ * disconnected.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write shows as a failed connection
 final class EventStream {
-    /** A comment is sent this often, so that no proxy takes the stream for idle. */
+    /** The interval of keep-alive comments, which stop proxies from closing the stream as idle. */
     private static final Duration BREATH = Duration.ofSeconds(10);
 
     private final Channel channel;
@@ -34,7 +37,7 @@ final class EventStream {
     private boolean over;
 
     /**
-     * Takes the connection.
+     * Creates a stream on a connection.
      *
      * @param channel the connection
      */
@@ -42,7 +45,7 @@ final class EventStream {
         this.channel = channel;
     }
 
-    /** Says what to do when the stream has ended. */
+    /** Sets the action to run when the stream has ended. */
     void onOver(Runnable what) {
         if (over) {
             what.run();
@@ -59,7 +62,7 @@ final class EventStream {
         return over;
     }
 
-    /** Begins the answer. */
+    /** Starts the response. */
     void begin(Duration atMost) {
         HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
         head.headers()
@@ -76,17 +79,17 @@ final class EventStream {
         channel.closeFuture().addListener(closed -> stop());
     }
 
-    /** Does something again and again until the stream ends. */
+    /** Runs an action periodically until the stream ends. */
     void every(Duration pause, Runnable what) {
         timers.add(loop().scheduleWithFixedDelay(what, 0, pause.toMillis(), TimeUnit.MILLISECONDS));
     }
 
-    /** Tells an event. */
+    /** Sends an event. */
     void tell(String event, Map<String, ?> data) {
         write("event: " + event + "\ndata: " + Json.text(data) + "\n\n");
     }
 
-    /** Sends whole events or comments, as they stand on the wire. */
+    /** Sends complete events or comments that are already in wire format. */
     void write(String text) {
         if (over) {
             return;
@@ -100,7 +103,7 @@ final class EventStream {
                 channel.voidPromise());
     }
 
-    /** Ends the answer in order. */
+    /** Ends the response normally. */
     void end() {
         if (!over) {
             stop();

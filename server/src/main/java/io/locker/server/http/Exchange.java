@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One request until it is answered, on the thread of its connection. */
+/** One HTTP request until its response is sent. Used on its connection's thread. */
 final class Exchange {
     private final EventLoop loop;
     private final Function<String, @Nullable String> urls;
@@ -36,12 +36,12 @@ final class Exchange {
     private boolean mayHaveChanged;
 
     /**
-     * Begins an exchange.
+     * Creates an exchange.
      *
-     * @param loop the thread of its connection
-     * @param uri what was asked for
-     * @param urls where the front of each node is reached
-     * @param out takes the answer, once
+     * @param loop the connection's thread
+     * @param uri the requested URI
+     * @param urls the URL of each node's HTTP endpoint
+     * @param out receives the response, once
      */
     Exchange(EventLoop loop, String uri, Function<String, @Nullable String> urls, Consumer<Response> out) {
         this.loop = loop;
@@ -62,7 +62,7 @@ final class Exchange {
         return answered;
     }
 
-    /** Says how else the same request is written, for whoever sends it again. */
+    /** Sets the URI that a client must use to repeat this request. */
     void setRepeatUri(String other) {
         uri = other;
     }
@@ -71,27 +71,27 @@ final class Exchange {
         return uri;
     }
 
-    /** The same request may come again: it is carried out once. */
+    /** Marks the request as safe to repeat, because it is executed only once. */
     void markRepeatable() {
         repeatable = true;
     }
 
-    /** From now on, no failure may say that nothing was changed. */
+    /** Marks the request as sent to the engine; a later failure must not claim that nothing was changed. */
     void markSent() {
         mayHaveChanged = true;
     }
 
-    /** Adds what is known, for whoever is told that the outcome is not. */
+    /** Adds a field to the error that is sent if the outcome is unknown. */
     void addDetail(String key, Object value) {
         facts.put(key, value);
     }
 
-    /** Another node must not be asked the same, because the outcome here is not known. */
+    /** Forbids redirecting the request to another node, because its outcome on this node is unknown. */
     void forbidRedirect() {
         forbidRedirect = true;
     }
 
-    /** Says what to do when the client goes before it is answered. */
+    /** Sets the action to run if the client disconnects before the response. */
     void onGone(Runnable what) {
         if (gone) {
             what.run();
@@ -100,7 +100,7 @@ final class Exchange {
         }
     }
 
-    /** The client has gone. */
+    /** Called when the client has disconnected. */
     void leave() {
         gone = true;
         if (!answered) {
@@ -108,7 +108,7 @@ final class Exchange {
         }
     }
 
-    /** Does something later, unless it is cancelled. */
+    /** Schedules an action, which the caller may cancel. */
     ScheduledFuture<?> later(Duration after, Runnable what) {
         return loop.schedule(what, Math.max(0, after.toNanos()), TimeUnit.NANOSECONDS);
     }
@@ -125,7 +125,7 @@ final class Exchange {
         answer(problem.response());
     }
 
-    /** Tells why it cannot be answered otherwise. */
+    /** Responds with the error for a failure. */
     void fail(Throwable failure) {
         Throwable why =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
@@ -158,7 +158,7 @@ final class Exchange {
         return new Problem(problem.status(), problem.type(), problem.message(), retry, all);
     }
 
-    /** Completes with what a future brings, or fails with why it does not. */
+    /** Returns a callback that passes a future's result to {@code next}, or fails this exchange with its exception. */
     <T> BiConsumer<T, @Nullable Throwable> then(Consumer<T> next) {
         return (value, failure) -> {
             if (failure != null) {

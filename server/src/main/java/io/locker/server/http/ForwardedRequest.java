@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * A request that a follower sends on to the leader, until the response is relayed; on the thread of the client's
  * connection. The follower does what a client would do with the redirect, and never sends a request twice.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the client is told how everything ends
+@SuppressWarnings("FutureReturnValueIgnored") // the client receives every outcome
 final class ForwardedRequest implements LeaderLink.Listener {
-    private static final long LOOK_MILLIS = 500;
+    private static final long POLL_MILLIS = 500;
     private static final List<String> RELAYED = List.of(
             "Content-Length",
             "Allow",
@@ -59,11 +59,11 @@ final class ForwardedRequest implements LeaderLink.Listener {
     private boolean over;
 
     /**
-     * What the client sent.
+     * The client's original request.
      *
      * @param arrived the request
-     * @param caller who sent it
-     * @param repeatable whether a copy of it does no harm
+     * @param caller its sender
+     * @param repeatable whether it is safe to repeat
      */
     record Original(Arrived arrived, Caller caller, boolean repeatable) {}
 
@@ -79,7 +79,7 @@ final class ForwardedRequest implements LeaderLink.Listener {
         EventStream stream();
     }
 
-    /** The redirect is the response that names the leader. */
+    /** Creates the request; {@code redirect} is the response that names the leader. */
     ForwardedRequest(Client client, Original original, Response redirect) {
         this.client = client;
         this.original = original;
@@ -90,11 +90,11 @@ final class ForwardedRequest implements LeaderLink.Listener {
         uri = location.substring(path);
     }
 
-    /** Sends the request, and gives it up if another node leads, or the leader is silent for longer than the limit. */
+    /** Sends the request, and abandons it if the leader changes or is silent for longer than the limit. */
     void start(EventLoop loop, LeaderConnector connector, Duration limit) {
         watch = loop.scheduleWithFixedDelay(
                 () -> {
-                    silentMillis += LOOK_MILLIS;
+                    silentMillis += POLL_MILLIS;
                     if (silentMillis > limit.toMillis()) {
                         giveUp("The leader did not respond in time.");
                         return;
@@ -109,8 +109,8 @@ final class ForwardedRequest implements LeaderLink.Listener {
                                     },
                                     loop);
                 },
-                LOOK_MILLIS,
-                LOOK_MILLIS,
+                POLL_MILLIS,
+                POLL_MILLIS,
                 TimeUnit.MILLISECONDS);
         client.link().open(authority(), this);
     }
@@ -183,7 +183,7 @@ final class ForwardedRequest implements LeaderLink.Listener {
         }
     }
 
-    /** Only whole events go on, because the stream writes comments of its own between them. */
+    /** Relays only complete events, because the stream inserts its own comments between them. */
     private void relayEvents(EventStream events, boolean last) {
         String text = body.toString(StandardCharsets.UTF_8);
         if (text.endsWith("\n\n")) {

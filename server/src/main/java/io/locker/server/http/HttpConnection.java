@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One connection: its requests are answered one after the other, in the order in which they came. */
-@SuppressWarnings("FutureReturnValueIgnored") // how writing ends shows in the connection
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write shows as a failed connection
 final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final HttpConnectionContext endpoint;
     private final RequestTimeoutHandler watch;
@@ -44,21 +44,21 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     private @Nullable Exchange current;
     private boolean ends;
 
-    /** What all connections share. */
+    /** The components that all connections share. */
     interface HttpConnectionContext {
-        /** Returns who answers. */
+        /** Returns the router that handles requests. */
         RequestRouter front();
 
-        /** Returns who reads requests. */
+        /** Returns the request parser. */
         ApiRequestParser reader();
 
-        /** Returns how the front is reached. */
+        /** Returns the endpoint's settings. */
         HttpSettings settings();
 
-        /** Returns what is counted. */
+        /** Returns the metrics. */
         HttpMetrics metrics();
 
-        /** Returns what reaches the leader. */
+        /** Returns the connector to the leader. */
         LeaderConnector leader();
     }
 
@@ -74,7 +74,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
 
     private @Nullable ChannelHandlerContext context;
 
-    /** Returns what has to see bytes before anything else does. */
+    /** Returns the timeout handler, which must come first in the pipeline. */
     RequestTimeoutHandler watch() {
         return watch;
     }
@@ -188,7 +188,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
-    /** Returns what a request asks for; throws {@link Problem.Refused} if it is not valid HTTP, or too large. */
+    /** Returns the target of a request; throws {@link Problem.Refused} if it is not valid HTTP, or too large. */
     static RequestTarget target(FullHttpRequest request, HttpLimits.Sizes sizes) {
         if (request.decoderResult().isFailure()) {
             throw broken(request.decoderResult().cause(), sizes).refused();
@@ -275,7 +275,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         }
     }
 
-    /** A request has begun to arrive and does not come to its end. */
+    /** Called when a partly received request has timed out. */
     private void slow() {
         ChannelHandlerContext here = context;
         if (here != null && !ends && current == null) {
@@ -304,7 +304,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     @Override
     public void exceptionCaught(ChannelHandlerContext here, Throwable cause) {
         if (cause instanceof Error) {
-            ProblemMapper.report(cause); // it is not about this connection alone
+            ProblemMapper.report(cause); // the failure affects more than this connection
         }
         here.close();
     }

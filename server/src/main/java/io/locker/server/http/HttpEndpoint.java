@@ -29,11 +29,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** The HTTP front of a node. */
-@SuppressWarnings("FutureReturnValueIgnored") // how closing ends shows in the connection
+/** The HTTP endpoint of a node. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed close needs no handling here
 public final class HttpEndpoint implements AutoCloseable {
     private static final int THREADS = 2;
-    private static final int WORD_BYTES = 16;
+    private static final int ID_BYTES = 16;
 
     private final EventLoopGroup network = new MultiThreadIoEventLoopGroup(
             THREADS, new DefaultThreadFactory("locker-http", true), NioIoHandler.newFactory());
@@ -45,7 +45,7 @@ public final class HttpEndpoint implements AutoCloseable {
     private final Optional<UiController> page;
     private final Channel listening;
 
-    /** What all connections share. */
+    /** The components that all connections share. */
     private record SharedConnectionContext(
             RequestRouter front,
             ApiRequestParser reader,
@@ -71,7 +71,7 @@ public final class HttpEndpoint implements AutoCloseable {
                 views,
                 page);
         shared = new SharedConnectionContext(
-                front, new ApiRequestParser(words()), settings, metrics, new LeaderConnector(settings, views));
+                front, new ApiRequestParser(randomIds()), settings, metrics, new LeaderConnector(settings, views));
         ChannelFuture bound = new ServerBootstrap()
                 .group(network)
                 .channel(NioServerSocketChannel.class)
@@ -122,11 +122,11 @@ public final class HttpEndpoint implements AutoCloseable {
         return new HttpEndpoint(settings, node, ui);
     }
 
-    /** Returns what makes up words that nobody else has. */
-    private static java.util.function.Supplier<String> words() {
+    /** Returns a generator of unique random ids. */
+    private static java.util.function.Supplier<String> randomIds() {
         SecureRandom random = new SecureRandom();
         return () -> {
-            byte[] bytes = new byte[WORD_BYTES];
+            byte[] bytes = new byte[ID_BYTES];
             random.nextBytes(bytes);
             return HexFormat.of().formatHex(bytes);
         };
@@ -157,7 +157,7 @@ public final class HttpEndpoint implements AutoCloseable {
         network.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    /** Builds what a connection goes through. */
+    /** Builds the pipeline of a connection. */
     private final class Initializer extends ChannelInitializer<SocketChannel> {
         @Override
         protected void initChannel(SocketChannel channel) {
@@ -184,7 +184,7 @@ public final class HttpEndpoint implements AutoCloseable {
         }
     }
 
-    /** Adds what makes requests of bytes. */
+    /** Adds the handlers that decode bytes into requests. */
     static void addDecoding(Channel channel, HttpLimits limits) {
         HttpLimits.Sizes sizes = limits.sizes();
         channel.pipeline()

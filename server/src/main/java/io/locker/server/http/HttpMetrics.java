@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the front counts, and the node's state, in the text format of Prometheus. */
+/** The counters of the HTTP endpoint and the node's state, in the Prometheus text format. */
 final class HttpMetrics {
     static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -24,18 +24,18 @@ final class HttpMetrics {
         return streams;
     }
 
-    /** A connection was closed at once, as there are too many. */
+    /** Counts a connection that was closed immediately because of the connection limit. */
     void refused() {
         refused.increment();
     }
 
-    /** A request was answered. */
+    /** Counts a response. */
     void answered(String route, int status) {
         answers.computeIfAbsent(route + "\",status=\"" + status, key -> new LongAdder())
                 .increment();
     }
 
-    /** Writes all, with what others have to add. */
+    /** Returns all metrics, followed by the given additional ones. */
     String text(ServerStatus status, String more) {
         PrometheusText out = new PrometheusText();
         ServerStatus.Counts table = status.table();

@@ -23,18 +23,18 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.SSLException;
 
 /** Opens connections from a follower to the leader's HTTP port. */
-@SuppressWarnings("FutureReturnValueIgnored") // the promise is told how everything ends
+@SuppressWarnings("FutureReturnValueIgnored") // the promise receives every outcome
 final class LeaderConnector implements AutoCloseable {
     private static final int CONNECT_MILLIS = 5_000;
 
     private final HttpSettings settings;
     private final NodeController node;
 
-    /** To look a name up blocks. */
+    /** Resolves host names, which blocks. */
     private final ExecutorService resolver =
             Executors.newSingleThreadExecutor(DaemonThreads.factory("locker-http-resolver"));
 
-    /** The leader is there, but the two nodes do not trust each other, or it is too old to take forwarded TLS. */
+    /** Thrown if the leader is reachable, but the nodes do not trust each other or it is too old for TLS forwarding. */
     static final class HandshakeException extends SSLException {
         private static final long serialVersionUID = 1L;
 
@@ -43,7 +43,7 @@ final class LeaderConnector implements AutoCloseable {
         }
     }
 
-    /** Whoever waits for the connection learns of a failure by its end. */
+    /** Closes the channel on an exception, which is how the waiting request learns of the failure. */
     private static final class CloseOnFailure extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
@@ -56,14 +56,14 @@ final class LeaderConnector implements AutoCloseable {
         this.node = node;
     }
 
-    /** What a client has encrypted goes on only to a node that proves who it is. */
+    /** Returns whether requests can be forwarded. Those received over TLS go only to an authenticated node. */
     boolean canForward() {
         return settings.tls().isEmpty() || settings.peers().tls().isPresent();
     }
 
-    /** Says whether this node knows a leader other than the one at an origin such as {@code http://db-1:7421}. */
+    /** Returns whether this node knows a leader other than the one at an origin such as {@code http://db-1:7421}. */
     CompletableFuture<Boolean> isDeposed(String origin) {
-        return node.look()
+        return node.readStatus()
                 .thenApply(status -> status.serves()
                         || status.leader()
                                 .map(settings.peers().urls())

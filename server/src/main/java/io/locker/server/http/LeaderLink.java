@@ -11,10 +11,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to the leader that belongs to one client's connection, on that connection's thread. It ends with the
- * client's, so the leader sees when a client that waits has gone.
+ * One client connection's link to the leader, used on that connection's thread. It closes with the client's connection,
+ * so that the leader notices when a waiting client disconnects.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // how closing ends is of no interest
+@SuppressWarnings("FutureReturnValueIgnored") // the result of closing is irrelevant
 final class LeaderLink {
     /**
      * Below the shortest idle timeout of a node, so that the leader never closes a connection that is about to be used.
@@ -81,7 +81,7 @@ final class LeaderLink {
         idle = loop.schedule(this::close, IDLE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Ends the link, and tells the listener nothing more. */
+    /** Closes the link without notifying the listener. */
     void close() {
         cancelIdle();
         listener = null;

@@ -18,17 +18,17 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
-/** What is there to see, and what an administrator does about it. */
-@SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
+/** Handles the HTTP requests that list, show, watch and break locks. */
+@SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class LockAdministrationController {
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private LockAdministrationController() {}
 
     static void show(Exchange exchange, EngineConnection connection, LockName name) {
-        ClaimController.look(connection, exchange.loop(), name)
-                .whenComplete(
-                        exchange.then(looked -> exchange.answer(Response.json(200, LockJson.lock(name, looked)))));
+        ClaimController.inspectLock(connection, exchange.loop(), name)
+                .whenComplete(exchange.then(
+                        inspected -> exchange.answer(Response.json(200, LockJson.lock(name, inspected)))));
     }
 
     static void list(Exchange exchange, EngineConnection connection, ApiRequest.ListLocks wanted) {
@@ -53,21 +53,22 @@ final class LockAdministrationController {
                         .done());
     }
 
-    /** Breaks the hold that is seen, or that was seen before and is named by its token. */
+    /** Breaks the current hold, or the hold with the token that the request names. */
     static void breakHolds(Exchange exchange, EngineConnection connection, ApiRequest.Break wanted) {
         if (wanted.token().isPresent()) {
             breakHold(exchange, connection, wanted, wanted.token().getAsLong());
             return;
         }
-        ClaimController.look(connection, exchange.loop(), wanted.name()).whenComplete(exchange.then(looked -> {
-            LockView lock = ServiceMessageTranslator.lock(wanted.name(), looked);
-            long token = token(lock);
-            if (token == 0) {
-                exchange.fail(notHeld(wanted.name()));
-            } else {
-                breakHold(exchange, connection, wanted, token);
-            }
-        }));
+        ClaimController.inspectLock(connection, exchange.loop(), wanted.name())
+                .whenComplete(exchange.then(inspected -> {
+                    LockView lock = ServiceMessageTranslator.lock(wanted.name(), inspected);
+                    long token = token(lock);
+                    if (token == 0) {
+                        exchange.fail(notHeld(wanted.name()));
+                    } else {
+                        breakHold(exchange, connection, wanted, token);
+                    }
+                }));
     }
 
     private static long token(LockView lock) {
@@ -110,9 +111,9 @@ final class LockAdministrationController {
         });
     }
 
-    /** Tells by a stream how a lock is, now and whenever it is seen to have changed. */
+    /** Streams the state of a lock, initially and whenever a change is detected. */
     static void watch(Exchange exchange, EngineConnection connection, LockName name, Supplier<EventStream> begin) {
-        ClaimController.look(connection, exchange.loop(), name).whenComplete(exchange.then(first -> {
+        ClaimController.inspectLock(connection, exchange.loop(), name).whenComplete(exchange.then(first -> {
             if (exchange.isGone()) {
                 return;
             }
@@ -120,23 +121,25 @@ final class LockAdministrationController {
             AtomicReference<String> shown = new AtomicReference<>("");
             tell(name, first, shown, stream);
             stream.every(
-                    LOOK_AGAIN,
-                    () -> ClaimController.look(connection, stream.loop(), name).whenComplete((looked, failure) -> {
-                        if (failure == null) {
-                            tell(name, looked, shown, stream);
-                        } else if (connection.isOver()) {
-                            stream.tell("moved", Map.of("detail", "The node is no longer the leader."));
-                            stream.end();
-                        }
-                    }));
+                    POLL_INTERVAL,
+                    () -> ClaimController.inspectLock(connection, stream.loop(), name)
+                            .whenComplete((inspected, failure) -> {
+                                if (failure == null) {
+                                    tell(name, inspected, shown, stream);
+                                } else if (connection.isOver()) {
+                                    stream.tell("moved", Map.of("detail", "The node is no longer the leader."));
+                                    stream.end();
+                                }
+                            }));
         }));
     }
 
-    /** Time passes all the time; what else there is to see decides whether it is told. */
-    private static void tell(LockName name, LockInspected looked, AtomicReference<String> shown, EventStream stream) {
-        String now = looked.waiting() + looked.document();
+    /** Sends the state if it has changed. Time is ignored in the comparison, because it always changes. */
+    private static void tell(
+            LockName name, LockInspected inspected, AtomicReference<String> shown, EventStream stream) {
+        String now = inspected.waiting() + inspected.document();
         if (!now.equals(shown.getAndSet(now))) {
-            stream.tell("lock", LockJson.lock(name, looked));
+            stream.tell("lock", LockJson.lock(name, inspected));
         }
     }
 }

@@ -23,16 +23,16 @@ final class LockJson {
 
     private LockJson() {}
 
-    static Map<String, Object> lock(LockName name, LockInspected looked) {
-        LockView lock = ServiceMessageTranslator.lock(name, looked);
+    static Map<String, Object> lock(LockName name, LockInspected inspected) {
+        LockView lock = ServiceMessageTranslator.lock(name, inspected);
         return new Json.Fields()
                 .put("name", name.value())
                 .put("free", lock.grants().isEmpty() && lock.lingering().isEmpty())
                 .put("limit", lock.limit())
-                .put("holders", holders(lock, looked.now()))
-                .put("waiting", looked.waiting())
+                .put("holders", holders(lock, inspected.now()))
+                .put("waiting", inspected.waiting())
                 .put("waiters", waiters(lock))
-                .put("value", value(lock, looked.now()))
+                .put("value", value(lock, inspected.now()))
                 .done();
     }
 

@@ -18,10 +18,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What there is to see of the node. To look at it takes a moment, so one look at a time is under way, on another thread
- * than those of the network, and all who ask meanwhile are told what it shows.
+ * Handles the requests for the node's status. Reading the status may block briefly, so one read runs at a time, off the
+ * network threads, and all concurrent requests share its result.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
+@SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class NodeController {
     private static final String GRPC_PORT = "Locker-Grpc-Port";
     private static final long FRESH = TimeUnit.MILLISECONDS.toNanos(100);
@@ -29,24 +29,27 @@ final class NodeController {
     private final HttpEndpointContext node;
     private final Function<String, @Nullable String> urls;
     private final HttpMetrics metrics;
-    private final Executor looking;
+    private final Executor statusReader;
     private final byte[] openApi = resource("openapi.json");
-    private final AtomicReference<@Nullable Look> latest = new AtomicReference<>();
+    private final AtomicReference<@Nullable StatusRead> latest = new AtomicReference<>();
 
     /**
-     * A look at the node.
+     * One read of the node's status.
      *
-     * @param began when it began
-     * @param shows what it shows
+     * @param began when the read began
+     * @param shows its result
      */
-    private record Look(long began, CompletableFuture<ServerStatus> shows) {}
+    private record StatusRead(long began, CompletableFuture<ServerStatus> shows) {}
 
     NodeController(
-            HttpEndpointContext node, Function<String, @Nullable String> urls, HttpMetrics metrics, Executor looking) {
+            HttpEndpointContext node,
+            Function<String, @Nullable String> urls,
+            HttpMetrics metrics,
+            Executor statusReader) {
         this.node = node;
         this.urls = urls;
         this.metrics = metrics;
-        this.looking = looking;
+        this.statusReader = statusReader;
     }
 
     private static byte[] resource(String name) {
@@ -81,20 +84,20 @@ final class NodeController {
                     case READY -> ready(status);
                     default -> alive(status);
                 });
-        look().whenCompleteAsync(exchange.then(next), exchange.loop());
+        readStatus().whenCompleteAsync(exchange.then(next), exchange.loop());
     }
 
-    CompletableFuture<ServerStatus> look() {
+    CompletableFuture<ServerStatus> readStatus() {
         long now = node.time().nanos();
-        Look present = latest.get();
+        StatusRead present = latest.get();
         if (present != null && (!present.shows().isDone() || now - present.began() < FRESH)) {
             return present.shows();
         }
-        Look fresh = new Look(now, new CompletableFuture<>());
+        StatusRead fresh = new StatusRead(now, new CompletableFuture<>());
         if (!latest.compareAndSet(present, fresh)) {
-            return look();
+            return readStatus();
         }
-        looking.execute(() -> {
+        statusReader.execute(() -> {
             try {
                 fresh.shows().complete(node.engine().status());
             } catch (RuntimeException e) {
@@ -124,7 +127,10 @@ final class NodeController {
                 .done();
     }
 
-    /** Answered to everybody, so that a client by gRPC that came to this port finds the other one. */
+    /**
+     * Returns the liveness response. It needs no authentication, and names the gRPC port for clients that chose the
+     * wrong one.
+     */
     private Response alive(ServerStatus status) {
         if (status.failure().isPresent()) {
             return Response.text(

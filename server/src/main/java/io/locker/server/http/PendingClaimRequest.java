@@ -22,21 +22,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that wants a claim to be granted, until it is answered: asks for the claim, sees how it stands, and waits.
+ * An HTTP request that waits for a grant: it sends the claim, checks the claim's state, and waits.
  *
  * <ol>
- *   <li>A grant that the engine made just now is told at once. Any other answer may be one that it remembers from an
- *       earlier copy of the request, so the session is looked at before it is believed.
- *   <li>Of two requests for one claim the later one decides what becomes of it; the earlier one is answered at once.
- *   <li>While a request waits, the session of its hold is kept alive by the server, because the open connection shows
- *       that somebody waits. From the grant on the client does that.
- *   <li>What was not told to anybody is given up when the client goes, and only then: if something was told, the hold
- *       stays until its lease ends.
+ *   <li>A fresh grant is reported immediately. Any other reply may be a remembered reply to an earlier copy of the
+ *       request, so it is verified against the session's state.
+ *   <li>Of two requests for one claim, the later one controls the claim; the earlier one gets its response immediately.
+ *   <li>While a request waits, the server keeps its hold's session alive, because the open connection shows that the
+ *       client is waiting. After the grant, the client must do so.
+ *   <li>If the client disconnects, the claim is withdrawn only if it was never reported. Otherwise the hold stays until
+ *       its lease ends.
  * </ol>
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
+@SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class PendingClaimRequest implements SessionListener {
-    /** The server looks after a waiting session so many times in a lease. */
+    /** The number of heartbeats per lease that the server sends for a waiting session. */
     private static final int SIGNS = 4;
 
     private final Exchange exchange;
@@ -46,7 +46,7 @@ final class PendingClaimRequest implements SessionListener {
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
     private ClaimRequestParameters operation;
     private long sign;
-    /** What is told from now on is about this claim, and not about an earlier one of the same id. */
+    /** Whether events now refer to this claim, and not to an earlier one with the same id. */
     private boolean begun;
 
     private boolean waits;
@@ -87,7 +87,7 @@ final class PendingClaimRequest implements SessionListener {
             exchange.markRepeatable();
         }
         if (operation.isTooShortToRecall()) {
-            // Asked first, because the engine would answer a second try of this request as it did the first.
+            // Check this first, because the engine would give a second attempt the same reply as the first.
             claims.isKept(name()).whenCompleteAsync(then(kept -> send(wanted, kept)), loop());
         } else {
             send(wanted, false);
@@ -112,11 +112,11 @@ final class PendingClaimRequest implements SessionListener {
                 .ifPresent(answer -> answer.whenComplete(then(this::acquired)));
     }
 
-    /** Sees how a claim stands that was made before. */
+    /** Checks the state of an existing claim. */
     void await() {
         connection.listen(id(), this);
         exchange.onGone(this::stop);
-        look();
+        checkSession();
     }
 
     private <T> BiConsumer<T, @Nullable Throwable> then(Consumer<T> next) {
@@ -142,20 +142,20 @@ final class PendingClaimRequest implements SessionListener {
                 && lock.now() == granted.grant().since()) {
             granted(granted.grant());
         } else if (reply instanceof Reply.Granted) {
-            look();
+            checkSession();
         } else if (reply instanceof Reply.Queued) {
             if (!operation.mayWait()) {
-                operation = operation.recalling(); // an earlier copy of the request has begun to
+                operation = operation.recalling(); // an earlier copy of the request has started the recall
             }
-            look();
+            checkSession();
         } else {
             notGranted(reply);
         }
     }
 
     /**
-     * The engine granted it just now, and tells nobody else. A grant that is only seen to stand may have been told by
-     * an earlier copy of the request, and is not given up.
+     * Handles a fresh grant, which the engine reports only to this request. A grant that is merely found in the
+     * session's state may have been reported by an earlier copy of the request, and is not withdrawn.
      */
     private void granted(Grant grant) {
         if (exchange.isGone() && operation.endsWithClient()) {
@@ -178,13 +178,13 @@ final class PendingClaimRequest implements SessionListener {
         }
     }
 
-    /** An earlier copy of the request was answered, and its hold was given back. */
+    /** Returns whether an earlier copy of the request was granted and its hold has been released. */
     private static boolean isOver(Reply.Refused refused) {
         return refused.reason() == Reply.Refusal.STALE;
     }
 
-    /** Looks at how the session stands, and is told from now on. */
-    private void look() {
+    /** Requests the session's state, and subscribes to its events. */
+    private void checkSession() {
         sign = claims.now();
         connection.resume(loop(), id().session()).whenComplete(then(this::sessionSeen));
     }
@@ -213,7 +213,7 @@ final class PendingClaimRequest implements SessionListener {
             gone();
             return;
         }
-        timers.add(exchange.later(left, this::look));
+        timers.add(exchange.later(left, this::checkSession));
         if (operation.session().ofOneHold()) {
             keepSessionAlive();
         }
@@ -231,7 +231,7 @@ final class PendingClaimRequest implements SessionListener {
         }));
     }
 
-    /** The time to wait is over, and the claim is in the queue. */
+    /** Handles a timeout while the claim is still queued. */
     private void elapsed(Reply.Queued place) {
         if (operation.staysInQueue()) {
             stop();
@@ -241,7 +241,7 @@ final class PendingClaimRequest implements SessionListener {
                 if (reply instanceof Reply.Broken) {
                     exchange.fail(ProblemMapper.of(name(), id(), reply));
                 } else if (reply instanceof Reply.Refused refused && refused.reason() != Reply.Refusal.SESSION_ENDED) {
-                    // The claim is still there, so the client has to know of it.
+                    // The claim still exists, so the client must be told about it.
                     exchange.answer(claims.waiting(operation, place, remaining()));
                 } else {
                     claims.tellBusy(exchange, connection, operation);
@@ -250,7 +250,7 @@ final class PendingClaimRequest implements SessionListener {
         }
     }
 
-    /** Gives the claim up, unless the same request came again meanwhile. */
+    /** Withdraws the claim, unless the client has repeated the request meanwhile. */
     private CompletableFuture<Reply> giveUp() {
         end();
         return connection.giveUp(id(), this, ClaimController.undoing(operation));
@@ -299,7 +299,7 @@ final class PendingClaimRequest implements SessionListener {
                 409, "repeated", "This request was superseded by a retry, which receives the response.", false));
     }
 
-    /** The client has gone before anything was told. */
+    /** Called when the client disconnects before any response was sent. */
     private void gone() {
         if (!over && waits) {
             if (operation.endsWithClient()) {

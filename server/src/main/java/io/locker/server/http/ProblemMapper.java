@@ -15,18 +15,18 @@ import io.locker.statemachine.Reply;
 import java.util.List;
 import java.util.Map;
 
-/** What can go wrong, as problems. */
+/** Maps failures and replies to HTTP problems. */
 final class ProblemMapper {
     private static final System.Logger LOG = System.getLogger(ProblemMapper.class.getName());
 
     private ProblemMapper() {}
 
-    /** Tells people of a fault. */
+    /** Logs an unexpected failure. */
     static void report(Throwable fault) {
         LOG.log(System.Logger.Level.WARNING, "Internal error while handling a request.", fault);
     }
 
-    /** Says what a failure of the engine means. */
+    /** Returns the problem for an exception from the engine. */
     static Problem of(LockException failure) {
         String message = String.valueOf(failure.getMessage());
         if (failure instanceof BackendUnavailableException) {
@@ -47,7 +47,7 @@ final class ProblemMapper {
         return Problem.of(500, "fault", message, failure.retryIsSafe());
     }
 
-    /** Says why a reply is not what was wanted. */
+    /** Returns the problem for an unsuccessful reply. */
     static Problem of(LockName name, ClaimId claim, Reply reply) {
         return about(reply)
                 .with("name", name.value())
@@ -81,7 +81,7 @@ final class ProblemMapper {
         return notHeld();
     }
 
-    /** The claim is over. */
+    /** Returns the problem for a claim that has ended. */
     static Problem notHeld() {
         return Problem.of(410, "not-held", "The claim has ended: it was released, or its session has ended.", false);
     }
@@ -99,7 +99,7 @@ final class ProblemMapper {
         };
     }
 
-    /** The lock could not be had in time. */
+    /** Returns the problem for a lock that was not acquired in time. */
     static Problem busy(LockName name, LockView lock, int waiting, long now) {
         List<Map<String, Object>> holders = LockJson.holders(lock, now);
         Problem problem = Problem.of(

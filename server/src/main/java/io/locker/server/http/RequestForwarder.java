@@ -12,9 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestForwarder {
     private static final int REDIRECT = 307;
 
-    /**
-     * The leader may have changed on the way, but nodes that name each other must not pass a request round for ever.
-     */
+    /** The leader may change in transit, but nodes that redirect to each other must not forward a request forever. */
     private static final int MAX_HOPS = 3;
 
     private final LeaderConnector connector;
@@ -34,7 +32,7 @@ final class RequestForwarder {
         link = new LeaderLink(connector, loop);
     }
 
-    /** Says whether this node's own response to a caller is a redirect that it can follow. */
+    /** Returns whether this node's own response to a caller is a redirect that it can follow. */
     boolean follows(Response response, Caller caller) {
         return isRedirect(response) && !closed && !caller.isForwarded() && connector.canForward();
     }
@@ -92,7 +90,7 @@ final class RequestForwarder {
         }
     }
 
-    /** The client has gone. */
+    /** Called when the client has disconnected. */
     void close() {
         closed = true;
         if (current != null) {

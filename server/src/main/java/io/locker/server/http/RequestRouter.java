@@ -11,8 +11,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Sends each request to whoever answers it. */
-@SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
+/** Routes each request to its handler. */
+@SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class RequestRouter {
     private final ClientAuthenticator admission;
     private final EngineConnectionCache connections;
@@ -41,13 +41,13 @@ final class RequestRouter {
     }
 
     /**
-     * Answers a request.
+     * Handles a request.
      *
-     * @param exchange the request until it is answered
-     * @param route what it asks for
-     * @param read reads what it wants
-     * @param who what it says about who sends it
-     * @param stream begins a stream of events in place of an answer
+     * @param exchange the pending request
+     * @param route the requested route
+     * @param read parses the request
+     * @param who the sender's credentials
+     * @param stream starts an event stream instead of a response
      */
     void answer(
             Exchange exchange, Route route, Supplier<ApiRequest> read, Credentials who, Supplier<EventStream> stream) {

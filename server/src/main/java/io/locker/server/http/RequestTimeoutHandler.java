@@ -6,8 +6,8 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a connection whose client takes too long to send a request, or has none to send. */
-@SuppressWarnings("FutureReturnValueIgnored") // how closing ends is told to the connection
+/** Closes a connection whose client sends a request too slowly, or stays idle for too long. */
+@SuppressWarnings("FutureReturnValueIgnored") // a failed close needs no handling here
 final class RequestTimeoutHandler extends ChannelInboundHandlerAdapter {
     private final HttpLimits.Patience patience;
     private final Runnable whenSlow;
@@ -16,10 +16,10 @@ final class RequestTimeoutHandler extends ChannelInboundHandlerAdapter {
     private boolean busy;
 
     /**
-     * Watches nothing yet.
+     * Creates a handler with no timeout running.
      *
-     * @param patience how long a client may take
-     * @param whenSlow told if a request has begun to arrive and does not come to its end
+     * @param patience the time limits for a client
+     * @param whenSlow called if a partly received request times out
      */
     RequestTimeoutHandler(HttpLimits.Patience patience, Runnable whenSlow) {
         this.patience = patience;
@@ -48,14 +48,14 @@ final class RequestTimeoutHandler extends ChannelInboundHandlerAdapter {
         context.fireChannelRead(message);
     }
 
-    /** A whole request has arrived, and is being answered. */
+    /** Called when a complete request has arrived and is being handled. */
     void arrived() {
         cancel();
         arriving = false;
         busy = true;
     }
 
-    /** All that arrived was answered. */
+    /** Called when all requests have been answered; starts waiting for the next one. */
     void expect(ChannelHandlerContext context) {
         cancel();
         arriving = false;

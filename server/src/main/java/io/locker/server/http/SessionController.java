@@ -11,8 +11,8 @@ import io.locker.statemachine.Reply;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** What clients want of sessions. */
-@SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
+/** Handles the HTTP requests for sessions. */
+@SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class SessionController {
     private final ClaimController claims;
 
@@ -100,7 +100,7 @@ final class SessionController {
         }));
     }
 
-    /** Tells by a stream what happens to a session; the stream is made once it is known that there is such a one. */
+    /** Streams the events of a session. The stream is opened only once the session is known to exist. */
     void watch(Exchange exchange, EngineConnection connection, HttpSessionId session, Supplier<EventStream> begin) {
         SessionEventStreamer events = new SessionEventStreamer(exchange.loop());
         connection.listen(session.id(), events);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Tells a client by a stream what happens to a session. */
+/** Streams the events of a session to a client. */
 final class SessionEventStreamer implements SessionListener {
     private final EventExecutor loop;
     private @Nullable EventStream stream;
@@ -23,13 +23,13 @@ final class SessionEventStreamer implements SessionListener {
         return loop;
     }
 
-    /** Tells how all claims stand, and from now on what happens. */
+    /** Sends the state of all claims, followed by all later events. */
     void begin(EventStream to, List<ClaimStatus> standings) {
         stream = to;
         standings.forEach(standing -> to.tell("standing", standing(standing)));
     }
 
-    /** Shows how a claim stands. */
+    /** Returns the state of a claim as JSON fields. */
     static Map<String, Object> standing(ClaimStatus standing) {
         Json.Fields fields = new Json.Fields()
                 .put("name", standing.lock().value())
@@ -59,7 +59,7 @@ final class SessionEventStreamer implements SessionListener {
     @Override
     public void happened(Event event) {
         EventStream open = stream;
-        if (open != null) { // what happened before is seen in the standings
+        if (open != null) { // earlier events are reflected in the initial state
             tell(event, open);
         }
     }
@@ -98,6 +98,6 @@ final class SessionEventStreamer implements SessionListener {
 
     @Override
     public void replaced() {
-        // A session may have any number of these.
+        // Never called, because a session may have any number of streams.
     }
 }

@@ -3,18 +3,18 @@ package io.locker.server.http;
 import io.locker.statemachine.Event;
 import io.netty.util.concurrent.EventExecutor;
 
-/** Whoever has to be told what happens to a session. All is told on one thread. */
+/** A listener for the events of a session. All methods are called on one thread. */
 interface SessionListener {
 
-    /** Returns the thread on which it is told. */
+    /** Returns the thread on which this listener is called. */
     EventExecutor loop();
 
-    /** Something happened to the session. */
+    /** Called for each event of the session. */
     void happened(Event event);
 
-    /** The line on which it is told has ended; nothing more is told. */
+    /** Called when the connection to the engine has ended; no events follow. */
     void ended(EngineUnavailableException why);
 
-    /** Another one listens in its place. */
+    /** Called when another listener has replaced this one. */
     void replaced();
 }

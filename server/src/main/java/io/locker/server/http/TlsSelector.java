@@ -34,7 +34,7 @@ final class TlsSelector extends ByteToMessageDecoder {
         this.nodes = nodes;
     }
 
-    /** Says whether the connection uses the certificates for nodes. */
+    /** Returns whether the connection uses the certificates for nodes. */
     static boolean isOfNode(Channel channel) {
         return channel.pipeline().get(NODE_TLS) != null;
     }

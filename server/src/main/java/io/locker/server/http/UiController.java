@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  * current rights. A follower forwards requests for data to the leader. A node that knows no leader answers them itself,
  * so that the page can show the outage.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // the exchange is told how everything ends
+@SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class UiController implements AutoCloseable {
     private static final String ROOT = "/ui/";
     private static final int THREADS = 2;
@@ -104,7 +104,7 @@ final class UiController implements AutoCloseable {
     }
 
     private void answerOrForward(Exchange exchange, UiRequest request, Viewer viewer) {
-        views.look()
+        views.readStatus()
                 .whenCompleteAsync(
                         exchange.then(status -> {
                             if (status.serves() || status.leader().isEmpty()) {
@@ -132,7 +132,10 @@ final class UiController implements AutoCloseable {
         return new Response(response.status(), response.type(), response.body(), response.headers());
     }
 
-    /** The rights are empty without access rules. Nobody is logged in then, so nobody can break a lock. */
+    /**
+     * A viewer of the page. The rights are empty without access rules. No user is authenticated then, so breaking locks
+     * is not allowed.
+     */
     private record User(LockSource locks, Optional<UserRights> rights, boolean allowBreak) implements Viewer {
         @Override
         public Optional<String> user() {

@@ -9,22 +9,24 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Decides as whom a node takes part whose data directory is empty. Either there never was a log, or the directory was
- * lost with votes and entries that this node had promised to keep. It cannot know that itself, so it asks all others,
- * round after round, and until it knows it promises nothing. Three rules:
+ * Decides the identity with which a node that has an empty data directory joins the cluster. Either there never was a
+ * log, or the directory was lost together with votes and entries that this node had promised to keep. The node cannot
+ * tell which, so it queries all other nodes in rounds, and neither votes nor accepts entries until it knows. There are
+ * three rules:
  *
  * <ol>
- *   <li><b>A log is founded only if all nodes were empty at one moment.</b> Two rounds, one after the other, in which
- *       all others said that they are empty and have the same directories, have such a moment between them. Then nobody
- *       has anything of an earlier log. A majority would not do: the one that is missing may have the log.
- *   <li><b>Who was seen in that moment is a founder</b>, also if it hears of it later: founders tell whom they saw.
- *       With another directory than the one that was seen it is none.
- *   <li><b>Else it is a new member</b>, with a number of its own, as soon as somebody leads without it.
+ *   <li><b>A log is founded only if all nodes were empty at the same moment.</b> If all other nodes report in two
+ *       consecutive rounds that they are empty, with unchanged directories, there was such a moment between the rounds.
+ *       No node then has data of an earlier log. A majority is not enough, because the missing node may have the log.
+ *   <li><b>A node that was seen at that moment is a founder</b>, even if it learns so later: founders report which
+ *       nodes they saw. It is not a founder if its directory has changed since.
+ *   <li><b>Any other node is a new member</b>, with its own number, as soon as there is a leader without it.
  * </ol>
  *
- * <p>A node that knows no others may have had some. Once one of them has called it, only the third rule is left.
+ * <p>A node that knows no other nodes may once have had peers. After one of them has called it, only the third rule
+ * applies.
  *
- * <p>A machine without clock and network.
+ * <p>This class uses no clock and no network.
  */
 final class BootstrapDecision {
     private final NodeIdentity self;
@@ -34,19 +36,19 @@ final class BootstrapDecision {
     private String waitsFor;
 
     /**
-     * What was decided.
+     * The decision.
      *
-     * @param identity as whom the node takes part
-     * @param group those with whom it keeps the log; empty for the usual name
+     * @param identity the identity with which the node joins
+     * @param group the name of its Raft group; empty for the default name
      */
     record Role(NodeIdentity identity, String group) {}
 
     /**
-     * Begins with nothing known.
+     * Creates an undecided instance.
      *
      * @param self the node, with its new directory
-     * @param nodes the names of all nodes, as far as this one knows; it is among them if it founds
-     * @param founds whether it may found a log, or waits for a leader in any case
+     * @param nodes the names of all known nodes; includes this one if it may found a log
+     * @param founds whether the node may found a log, or must always wait for a leader
      */
     BootstrapDecision(NodeIdentity self, List<String> nodes, boolean founds) {
         this.self = self;
@@ -58,22 +60,22 @@ final class BootstrapDecision {
                 : "The other nodes have not been queried yet.";
     }
 
-    /** Returns who has to be asked. */
+    /** Returns the nodes to query. */
     List<String> others() {
         return nodes.stream().filter(node -> !node.equals(self.node())).toList();
     }
 
-    /** Returns what there has to be before it can take part, in a sentence. */
+    /** Returns a sentence that describes what the node needs before it can join. */
     String waitsFor() {
         return waitsFor;
     }
 
     /**
-     * Takes the answers of a round, all of which were asked for after the last round had ended.
+     * Evaluates the responses of a round, whose requests must all have been sent after the previous round ended.
      *
-     * @param round what each node said; empty if it did not understand the question, as nodes of earlier versions; who
-     *     did not answer is missing
-     * @return as whom the node takes part; empty if that is still open
+     * @param round each node's response; empty for a node of an earlier version, which does not understand the request;
+     *     absent for a node that did not respond
+     * @return the node's role; empty if it is still undecided
      */
     Optional<Role> evaluateRound(Map<String, Optional<PeerDiscoveryResponse>> round) {
         List<PeerDiscoveryResponse> present = round.values().stream()
@@ -84,10 +86,10 @@ final class BootstrapDecision {
     }
 
     /**
-     * Takes the answer of a node that has called this one as a member, and that its settings do not name.
+     * Evaluates the response of a node that has called this one as a member but is not in this node's settings.
      *
-     * @param round what the caller said, as for {@link #evaluateRound}
-     * @return as whom the node takes part; empty if that is still open
+     * @param round the caller's response, as for {@link #evaluateRound}
+     * @return the node's role; empty if it is still undecided
      */
     Optional<Role> evaluateCaller(String caller, Map<String, Optional<PeerDiscoveryResponse>> round) {
         waitsFor = round.containsValue(Optional.<PeerDiscoveryResponse>empty())
@@ -164,7 +166,7 @@ final class BootstrapDecision {
                 present.stream().anyMatch(node -> PeerDiscoveryResponse.isNamed(node.members(), self.node()));
         boolean isEarlier = round.values().stream().anyMatch(Optional::isEmpty);
         if (isEarlier && !isReplaced) {
-            // A leader of an earlier version takes it in by its name alone.
+            // A leader of an earlier version identifies this node by its name alone.
             return Optional.of(new Role(self.founder(Map.of()), ""));
         }
         if (!present.isEmpty() || others().isEmpty()) {

@@ -12,11 +12,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a node into the log, on a thread of its own: asks the others until it is known as whom it takes part, and
- * then, if it is a new member, tells them until it counts as one.
+ * Joins a node to the cluster, on a dedicated thread. It queries the other nodes until the node's identity is decided.
+ * For a new member, it then announces the node until it has been added.
  *
- * <p>A node that would found a log alone knows no others. If it lost its disk after its cluster had grown, that cluster
- * still calls it, so it listens first, and deals with the latest caller.
+ * <p>A node that would found a log alone knows no other nodes. If it lost its disk after its cluster had grown, that
+ * cluster still calls it. It therefore listens first, and queries the latest caller.
  */
 final class ClusterJoin implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ClusterJoin.class.getName());
@@ -32,7 +32,7 @@ final class ClusterJoin implements AutoCloseable {
             "The leader must add this node: automatically if it was a member, otherwise through locker cluster add.";
 
     private final JoiningNode inside;
-    private final PeerStatusClient questions;
+    private final PeerStatusClient statusClient;
     private final List<String> others;
     private final boolean foundsAlone;
     private final boolean listensFirst;
@@ -42,28 +42,28 @@ final class ClusterJoin implements AutoCloseable {
     private int times;
     private volatile boolean closed;
 
-    /** What the node is meanwhile. */
+    /** The node that is joining. */
     interface JoiningNode {
 
-        /** Says how it stands. */
+        /** Returns the node's current status. */
         PeerDiscoveryResponse standing();
 
-        /** Takes part so from now on. */
+        /** Starts the node in the given role. */
         void begin(BootstrapDecision.Role role);
 
-        /** Whether it is a new member, and that this was decided is not known here. */
+        /** Returns whether the node is a new member that has not yet seen its own addition committed. */
         boolean isOutside();
 
-        /** Whether it counts for majorities, as far as its own log says. */
+        /** Returns whether the node counts toward majorities, according to its own log. */
         boolean isVoter();
 
-        /** It cannot take part. */
+        /** Called if the node cannot join. */
         void failed(LogException why);
     }
 
-    ClusterJoin(JoiningNode inside, PeerStatusClient questions, RaftSettings settings) {
+    ClusterJoin(JoiningNode inside, PeerStatusClient statusClient, RaftSettings settings) {
         this.inside = inside;
-        this.questions = questions;
+        this.statusClient = statusClient;
         others = settings.group().nodes().stream()
                 .filter(node -> !node.equals(settings.address()))
                 .toList();
@@ -78,7 +78,7 @@ final class ClusterJoin implements AutoCloseable {
         return listensFirst;
     }
 
-    /** Another node has called this one as a member. */
+    /** Called when another node has contacted this one as a member. */
     void calledBy(String node) {
         if (foundsAlone) {
             caller = node;
@@ -87,10 +87,10 @@ final class ClusterJoin implements AutoCloseable {
     }
 
     /**
-     * Begins.
+     * Starts joining.
      *
-     * @param role decides as whom the node takes part; null if it does already
-     * @param time the clock by which it listens
+     * @param role decides the node's role; null if the node already has one
+     * @param time the clock that times the listening period
      */
     void start(@Nullable BootstrapDecision role, TimeSource time) {
         waitsFor = role == null ? "" : role.waitsFor();
@@ -116,8 +116,8 @@ final class ClusterJoin implements AutoCloseable {
         while (!closed) {
             String latest = caller;
             Optional<BootstrapDecision.Role> decided = latest == null
-                    ? role.evaluateRound(questions.askAll(others, inside.standing()))
-                    : role.evaluateCaller(latest, questions.askAll(List.of(latest), inside.standing()));
+                    ? role.evaluateRound(statusClient.askAll(others, inside.standing()))
+                    : role.evaluateCaller(latest, statusClient.askAll(List.of(latest), inside.standing()));
             if (decided.isPresent()) {
                 if (latest != null) {
                     LOG.log(
@@ -136,17 +136,17 @@ final class ClusterJoin implements AutoCloseable {
     private void apply() {
         while (!closed && inside.isOutside()) {
             String latest = caller;
-            var unused = questions.askAll(latest == null ? others : List.of(latest), inside.standing());
+            var unused = statusClient.askAll(latest == null ? others : List.of(latest), inside.standing());
             pause(LONGER);
             if (inside.isOutside() && !inside.isVoter()) {
                 say(NOT_TAKEN_IN, 2);
             }
         }
         waitsFor = "";
-        questions.rest();
+        statusClient.disconnect();
     }
 
-    /** Logs a reason that lasts, once; what is over at once is of interest to nobody. */
+    /** Logs a reason for waiting once it has persisted for {@code enough} rounds; a brief one is not logged. */
     private void say(String reason, int enough) {
         times = waitsFor.equals(reason) ? times + 1 : 1;
         waitsFor = reason;
@@ -164,12 +164,12 @@ final class ClusterJoin implements AutoCloseable {
         }
     }
 
-    /** Returns for what the node waits, in a sentence; empty if it takes part. */
+    /** Returns a sentence that describes what the node is waiting for; empty if it has joined. */
     Optional<String> waitsFor() {
         return Optional.of(waitsFor).filter(reason -> !reason.isEmpty());
     }
 
-    /** Asks no more; a question that is under way is not waited for. */
+    /** Stops querying, without waiting for a request in flight. */
     @Override
     public void close() {
         closed = true;

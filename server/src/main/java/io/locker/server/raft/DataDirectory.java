@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory in which a node keeps its part of the log. Only one process has it at a time, and it says by which
- * version it was written and of which node it is, so that nothing is misread and no node takes another's part. Before
- * the node has voted or has an entry it belongs to nobody.
+ * The directory in which a node keeps its copy of the log. Only one process can use it at a time. It records the
+ * version that wrote it and the node that owns it, so that no data is misread and no node uses another's data. It has
+ * no owner until the node has voted or stored an entry.
  */
 final class DataDirectory implements AutoCloseable {
     private static final String MAGIC = "locker-data";
     private static final String VERSION = "1";
-    /** The version whose directories name their group. */
+    /** The format version in which a directory records the name of its group. */
     private static final String NAMED = "2";
 
     private static final String USUAL_GROUP = "locker";
@@ -50,10 +50,10 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens the directory, and makes it if need be.
+     * Opens the directory, creating it if necessary.
      *
-     * @throws LogException if another process has it, a later version wrote it, it belongs to another node, is a copy
-     *     or not whole, or it cannot be read or written
+     * @throws LogException if another process uses it, a later version wrote it, it belongs to another node, is a copy
+     *     or incomplete, or it cannot be read or written
      */
     static DataDirectory open(RaftSettings settings) {
         return open(settings, (directory, node) -> {
@@ -63,22 +63,22 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Opens a directory that holds nothing, or is not there, for what is not finished until {@link #finish} is called.
+     * Opens an empty or missing directory for initial data, which is incomplete until {@link #finish} is called.
      *
-     * @throws LogException if it holds something, or cannot be written
+     * @throws LogException if the directory is not empty, or cannot be written
      */
     static DataDirectory begin(RaftSettings settings) {
         return open(settings, DataDirectory::checkEmpty);
     }
 
-    /** Keeps others out of a directory that some node has written, to read it. */
+    /** Locks the existing directory of a stopped node, for reading. */
     static DataDirectory closed(Path root) throws IOException {
-        String[] unused = words(root.resolve(FORMAT));
+        String[] unused = fields(root.resolve(FORMAT));
         RaftSettings settings = new RaftSettings(root, "", "", List.of(), Duration.ZERO);
         return open(settings, (directory, nobody) -> {});
     }
 
-    /** Checks a directory to which nobody else comes, and finds out whose it is. */
+    /** A check that validates a locked directory and determines its owner. */
     private interface Check {
         void of(DataDirectory directory, RaftSettings settings) throws IOException;
     }
@@ -110,7 +110,7 @@ final class DataDirectory implements AutoCloseable {
             FileLock lock = channel.tryLock();
             return lock != null;
         } catch (OverlappingFileLockException e) {
-            return false; // by somebody else in this process
+            return false; // already locked within this process
         }
     }
 
@@ -124,7 +124,7 @@ final class DataDirectory implements AutoCloseable {
         if (promises.isPresent()) {
             group = checkFormat(settings);
             checkWhole(promises, written.isPresent());
-            // A directory of an earlier version has no such file: the node is known by its name alone.
+            // A directory from an earlier version has no identity file, so the node is identified by name alone.
             identity = written.orElseGet(() -> NodeIdentity.fresh(settings.address()));
             if (written.isEmpty()) {
                 keep(identity);
@@ -132,10 +132,10 @@ final class DataDirectory implements AutoCloseable {
             return;
         }
         if (Files.exists(root.resolve(FORMAT))) {
-            String[] unused = words(root.resolve(FORMAT)); // of a node that never took part
+            String[] unused = fields(root.resolve(FORMAT)); // left by a node that never joined
         }
         if (!settings.group().name().isEmpty() && settings.group().founds()) {
-            // A majority of such nodes would begin anew what others of that name know.
+            // A majority of such empty nodes would start a new log, while other nodes of that name have the old one.
             throw new LogException(
                     "A named cluster must be created by a restore, and its other nodes must use --join. cluster="
                             + settings.group().name() + " directory=" + root,
@@ -187,32 +187,32 @@ final class DataDirectory implements AutoCloseable {
         return written;
     }
 
-    /** Returns the name of the group that a directory belongs to, after a look at whose it is. */
+    /** Checks that a directory belongs to this node, and returns the name of its group. */
     private static String group(Path root, Path format, String address) throws IOException {
-        String[] words = words(format);
-        boolean named = words[1].equals(NAMED) && words.length == 4;
-        if ((!named && words.length != 3) || !words[2].equals(address)) {
+        String[] fields = fields(format);
+        boolean named = fields[1].equals(NAMED) && fields.length == 4;
+        if ((!named && fields.length != 3) || !fields[2].equals(address)) {
             throw new LogException(
-                    "The data directory belongs to another node. node=" + words[words.length - 1] + " this=" + address
+                    "The data directory belongs to another node. node=" + fields[fields.length - 1] + " this=" + address
                             + " directory=" + root,
                     null);
         }
-        return named ? words[3] : USUAL_GROUP;
+        return named ? fields[3] : USUAL_GROUP;
     }
 
-    /** Reads the file of the format, if this version knows it. */
-    private static String[] words(Path format) throws IOException {
-        String[] words = Files.readString(format).strip().split(" ", -1);
-        if (words.length < 2 || !words[0].equals(MAGIC)) {
+    /** Reads the fields of the format file, provided that this version supports the format. */
+    private static String[] fields(Path format) throws IOException {
+        String[] fields = Files.readString(format).strip().split(" ", -1);
+        if (fields.length < 2 || !fields[0].equals(MAGIC)) {
             throw new LogException("The data directory was not written by Locker. file=" + format, null);
         }
-        if (!words[1].equals(VERSION) && !words[1].equals(NAMED)) {
+        if (!fields[1].equals(VERSION) && !fields[1].equals(NAMED)) {
             throw new LogException(
-                    "The data directory was written by another version of Locker. version=" + words[1] + " known="
+                    "The data directory was written by another version of Locker. version=" + fields[1] + " known="
                             + NAMED + " directory=" + format.getParent(),
                     null);
         }
-        return words;
+        return fields;
     }
 
     private void writeFormat(String node, String name) throws IOException {
@@ -225,7 +225,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     private void checkEmpty(RaftSettings settings) throws IOException {
-        // What a file system has of itself does not count.
+        // Ignore the lock file, and the directory that a file system creates itself.
         Set<String> nothing = Set.of(LOCK, "lost+found");
         try (Stream<Path> names = Files.list(root)) {
             if (names.anyMatch(name -> !nothing.contains(String.valueOf(name.getFileName())))) {
@@ -238,12 +238,12 @@ final class DataDirectory implements AutoCloseable {
         identity = NodeIdentity.fresh(settings.address());
     }
 
-    /** Whether the node has neither voted nor an entry, so that it is open as whom it takes part. */
+    /** Returns whether the node has neither voted nor stored an entry, so that its identity is still undecided. */
     boolean isOpen() {
         return open;
     }
 
-    /** From now on the directory belongs to a node that takes part so; before that it promises nothing. */
+    /** Assigns the directory to a node with the given identity. The node must not vote or store entries before this. */
     void assignTo(NodeIdentity as, String name) {
         try {
             identity = as;
@@ -255,7 +255,7 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** The engine has its log: one that is missing from now on was lost. */
+    /** Records that SOFAJRaft has created its log, so that a missing log counts as lost from now on. */
     void opened() {
         try {
             RaftFilesCheck.expectLog(root);
@@ -264,12 +264,12 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns who the node is with this directory. */
+    /** Returns the identity of the node with this directory. */
     NodeIdentity identity() {
         return Objects.requireNonNull(identity);
     }
 
-    /** All that was begun is on the disk: from now on it is the directory of a node. */
+    /** Marks the initial data as completely written, which makes this a valid data directory. */
     void finish(RaftSettings settings) throws IOException {
         keep(identity());
         RaftFilesCheck.expectNoLog(root);
@@ -279,7 +279,7 @@ final class DataDirectory implements AutoCloseable {
         FilePermissions.tighten(root);
     }
 
-    /** Takes away what was begun and not finished. */
+    /** Deletes incomplete initial data. */
     void giveUp() throws IOException {
         for (String part : List.of(
                 "log", "snapshot", "vote", "identity", RaftFilesCheck.NO_LOG, FORMAT, "format.new", UNFINISHED)) {
@@ -311,7 +311,7 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns when the names in a directory are on the disk. */
+    /** Forces the entries of a directory to disk. */
     static void syncDirectory(Path directory) throws IOException {
         try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
             names.force(true);
@@ -329,12 +329,12 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns the name of those who keep the log together; empty before the directory belongs to a node. */
+    /** Returns the name of the Raft group; empty until the directory is assigned to a node. */
     String group() {
         return group;
     }
 
-    /** Returns the place of a part below the directory. */
+    /** Returns the path of a subdirectory. */
     String part(String name) {
         return root.resolve(name).toString();
     }

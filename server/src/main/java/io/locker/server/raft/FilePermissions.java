@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Keeps other users of the machine out of what a node writes, where the file system has permissions: names of locks and
- * of those who hold them are nobody else's business.
+ * Denies other local users access to a node's files, if the file system supports permissions, because the names of
+ * locks and holders are confidential.
  */
 final class FilePermissions {
     private static final System.Logger LOG = System.getLogger(FilePermissions.class.getName());
@@ -32,7 +32,7 @@ final class FilePermissions {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
-    /** Makes a directory that only its owner can enter, and those above it as usual. */
+    /** Creates a directory that only its owner can access. Missing parents get the default permissions. */
     static void createDirectories(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             return;
@@ -49,9 +49,10 @@ final class FilePermissions {
     }
 
     /**
-     * Closes a data directory to others, with its parts and all files in them. The engine makes files that others could
-     * read, so the parts are there, and closed, before it comes. What belongs to somebody else, as the root of a volume
-     * may, cannot be closed, which is said; a directory in which there are other things too stays as it is.
+     * Restricts a data directory, its subdirectories and their files to the owner. SOFAJRaft creates world-readable
+     * files, so the subdirectories are created and restricted before it starts. A file of another owner, such as the
+     * root of a volume, cannot be restricted, and this is logged. A directory that also contains unrelated files is
+     * left unchanged.
      */
     static void tighten(Path root) throws IOException {
         for (String part : PARTS) {
@@ -72,7 +73,7 @@ final class FilePermissions {
             }
         }
         if (!shared) {
-            all.add(root); // else others may need what is beside the data
+            all.add(root); // other users may need the unrelated files in a shared directory
         }
         for (String part : PARTS) {
             try (Stream<Path> found = Files.walk(root.resolve(part))) {
@@ -100,7 +101,7 @@ final class FilePermissions {
         }
     }
 
-    /** Takes from others what they may do with a file or directory. */
+    /** Removes the permissions of other users from a file or directory. */
     static void close(Path path) throws IOException {
         if (!isPossible(path)) {
             return;

@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The file that says who a node is with this data directory, and by which a copy of the directory is told from it: it
- * has in it what the file system says of this very file and no copy keeps. That is the moment in which it was made, or
- * its number (inode) where file system or Java do not tell that moment. The number alone would be a weaker sign, since
- * it may be given again to a file that is put back in place of the first.
+ * The file that records a node's identity in its data directory, and that distinguishes the directory from a copy. It
+ * contains an attribute of the file itself that no copy preserves: its creation time, or its inode number if the file
+ * system or Java does not report that time. The inode number alone would be weaker evidence, because it may be reused
+ * for a file that is restored in place of the original.
  */
 final class IdentityFile {
     private static final String MAGIC = "locker-identity 1 ";
     private static final String UNKNOWN = "-";
-    private static final int WORDS = 6;
+    private static final int FIELD_COUNT = 6;
 
     private final Path file;
 
@@ -29,19 +29,19 @@ final class IdentityFile {
         file = root.resolve("identity");
     }
 
-    /** Returns who the node is; empty if there is no such file, as in directories of earlier versions. */
+    /** Returns the node's identity; empty if the file is missing, as in directories of earlier versions. */
     Optional<NodeIdentity> read() throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        List<String> words = List.of(text().split(" ", -1));
-        String identity = String.join(" ", words.subList(0, WORDS - 2));
+        List<String> fields = List.of(text().split(" ", -1));
+        String identity = String.join(" ", fields.subList(0, FIELD_COUNT - 2));
         return Optional.of(NodeIdentity.parse(identity).orElseThrow(this::unreadable));
     }
 
     private String text() throws IOException {
         String text = Files.readString(file).strip();
-        if (!text.startsWith(MAGIC) || text.substring(MAGIC.length()).split(" ", -1).length != WORDS) {
+        if (!text.startsWith(MAGIC) || text.substring(MAGIC.length()).split(" ", -1).length != FIELD_COUNT) {
             throw unreadable();
         }
         return text.substring(MAGIC.length());
@@ -55,16 +55,16 @@ final class IdentityFile {
 
     /** Returns whether the file was copied, or put back from a copy, since it was written. */
     boolean isCopy() throws IOException {
-        String[] words = text().split(" ", -1);
+        String[] fields = text().split(" ", -1);
         String birth = birth(file);
-        String written = words[WORDS - 1];
+        String written = fields[FIELD_COUNT - 1];
         if (birth.equals(UNKNOWN) || written.equals(UNKNOWN)) {
-            return !words[WORDS - 2].equals(number(file));
+            return !fields[FIELD_COUNT - 2].equals(number(file));
         }
         return !written.equals(birth);
     }
 
-    /** Writes who the node is; it is on the disk when this returns, but for the name of the file. */
+    /** Writes the node's identity, and forces the file's contents to disk, but not its directory entry. */
     void write(NodeIdentity identity) throws IOException {
         Path fresh = file.resolveSibling("identity.new");
         Files.deleteIfExists(fresh);
@@ -80,13 +80,13 @@ final class IdentityFile {
                 : UNKNOWN;
     }
 
-    /** Where it is not known, Java says when the file was changed last, which copies keep. */
+    /** If the creation time is unknown, Java reports the modification time instead, which copies preserve. */
     private static String birth(Path file) throws IOException {
         BasicFileAttributes before = Files.readAttributes(file, BasicFileAttributes.class);
         Files.setLastModifiedTime(file, FileTime.from(1, TimeUnit.DAYS));
         FileTime birth = Files.readAttributes(file, BasicFileAttributes.class).creationTime();
         Files.setLastModifiedTime(file, before.lastModifiedTime());
-        long millis = birth.toMillis(); // finer parts are not told by every version of Java
+        long millis = birth.toMillis(); // not every Java version reports a finer resolution
         return millis <= TimeUnit.DAYS.toMillis(1)
                 ? UNKNOWN
                 : Instant.ofEpochMilli(millis).toString();

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SOFAJRaft's storage of snapshots, which can also fetch one from a node that is named by an IPv6 address. The engine
- * splits {@code remote://host:port/reader} at the first colon of the host. So it gets a host without colons, and a
- * client that goes to the real one.
+ * SOFAJRaft's snapshot storage, which can also fetch one from a node that is named by an IPv6 address. SOFAJRaft splits
+ * {@code remote://host:port/reader} at the first colon of the host. So it gets a host without colons, and a client that
+ * goes to the real one.
  */
 final class Ipv6SnapshotStorage extends LocalSnapshotStorage {
     private static final Pattern IPV6_SOURCE = Pattern.compile("remote://(\\[[^\\]]+\\])(:.*)");
@@ -25,7 +25,7 @@ final class Ipv6SnapshotStorage extends LocalSnapshotStorage {
         super(options.getSnapshotUri(), options.getSnapshotTempUri(), options.getRaftOptions());
     }
 
-    /** The engine makes the options anew for each copy. */
+    /** SOFAJRaft creates new options for each copy. */
     @Override
     public @Nullable SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions options) {
         Matcher source = IPV6_SOURCE.matcher(uri);

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Changes who counts for majorities, where this node leads. */
+/** Adds and removes voting members while this node is the leader. */
 final class MembershipChanges {
     private static final System.Logger LOG = System.getLogger(MembershipChanges.class.getName());
     private static final int ATTEMPTS = 5;
@@ -29,16 +29,16 @@ final class MembershipChanges {
 
     private final Supplier<Node> node;
     private final Supplier<PeerDiscoveryResponse> own;
-    private final PeerStatusClient questions;
+    private final PeerStatusClient statusClient;
     private final AtomicBoolean replacing = new AtomicBoolean();
 
-    MembershipChanges(Supplier<Node> node, Supplier<PeerDiscoveryResponse> own, PeerStatusClient questions) {
+    MembershipChanges(Supplier<Node> node, Supplier<PeerDiscoveryResponse> own, PeerStatusClient statusClient) {
         this.node = node;
         this.own = own;
-        this.questions = questions;
+        this.statusClient = statusClient;
     }
 
-    /** Takes a node in, in place of a member of that name with another data directory. */
+    /** Adds a node, replacing any member that has the same name but another data directory. */
     CompletableFuture<Void> add(String address) {
         PeerId unused = RaftReplicatedLog.peer(address);
         return whenDone(
@@ -50,9 +50,9 @@ final class MembershipChanges {
                 millis, TimeUnit.MILLISECONDS, task -> DaemonThreads.start("locker-members", task));
     }
 
-    /** Asks the node as whom it takes part; one of an earlier version is known by its name alone. */
+    /** Queries the node for its identity. A node of an earlier version is identified by name alone. */
     private void find(String address, int attempts, Closure done) {
-        CompletableFuture<Void> unused = questions.ask(address, own.get()).handle((said, why) -> {
+        CompletableFuture<Void> unused = statusClient.ask(address, own.get()).handle((said, why) -> {
             if (why == null && said.isEmpty()) {
                 takeIn(RaftReplicatedLog.peer(address), attempts, done);
             } else if (why == null && said.get().part() != PeerDiscoveryResponse.Activity.EMPTY) {
@@ -66,7 +66,7 @@ final class MembershipChanges {
         });
     }
 
-    /** The engine gives up when it hears nothing for an election timeout, and a node that was just started is slow. */
+    /** Retries, because SOFAJRaft gives up after one silent election timeout, and a newly started node is slow. */
     private void takeIn(PeerId peer, int attempts, Closure done) {
         try {
             Configuration next = new Configuration();
@@ -82,13 +82,13 @@ final class MembershipChanges {
                 }
             });
         } catch (RuntimeException e) {
-            done.run(new Status(RaftError.EPERM, "%s", e.getMessage())); // it leads no more, or is being closed
+            done.run(new Status(RaftError.EPERM, "%s", e.getMessage())); // no longer the leader, or closing
         }
     }
 
     /**
-     * A node says how it stands. If it is a new member with the name of one that there is, that one has lost its data
-     * directory, and never comes back: the new one takes its place, by a majority of the others.
+     * Handles another node's status. If a new member has the name of an existing one, the existing one has lost its
+     * data directory and will never return. The new member then replaces it, with a majority of the other members.
      */
     void heard(PeerDiscoveryResponse asks) {
         PeerDiscoveryResponse present = own.get();
@@ -111,7 +111,7 @@ final class MembershipChanges {
                 .filter(member -> !member.equals(fresh.node()))
                 .filter(member -> !member.equals(present.identity().node()))
                 .toList();
-        Map<String, Optional<PeerDiscoveryResponse>> answers = questions.askAll(others, present);
+        Map<String, Optional<PeerDiscoveryResponse>> answers = statusClient.askAll(others, present);
         if (answers.containsValue(Optional.<PeerDiscoveryResponse>empty())) {
             replacing.set(false); // an earlier version would not understand the new member's name
             return;
@@ -126,7 +126,7 @@ final class MembershipChanges {
         });
     }
 
-    /** Takes a node out, with whatever data directory it counts. */
+    /** Removes a node, whichever data directory its member has. */
     CompletableFuture<Void> remove(String address) {
         return whenDone("The node was not removed. node=" + address, done -> {
             PeerId leaving = member(address);
@@ -135,20 +135,20 @@ final class MembershipChanges {
         });
     }
 
-    /** The engine would begin the change, and could then neither finish it, nor take it back, nor elect anybody. */
+    /** Refuses a removal that would lose the majority: SOFAJRaft could not finish it, undo it, or elect a leader. */
     private void refuseToLoseMajority(PeerId leaving) {
-        List<PeerId> rest = new ArrayList<>(node.get().listPeers());
-        boolean isMember = rest.remove(leaving);
-        List<PeerId> silent = new ArrayList<>(rest);
+        List<PeerId> remaining = new ArrayList<>(node.get().listPeers());
+        boolean isMember = remaining.remove(leaving);
+        List<PeerId> silent = new ArrayList<>(remaining);
         silent.removeAll(node.get().listAlivePeers());
-        if (isMember && !rest.isEmpty() && 2 * silent.size() >= rest.size()) {
+        if (isMember && !remaining.isEmpty() && 2 * silent.size() >= remaining.size()) {
             throw new IllegalStateException(
                     "The other nodes would have no majority; first start or remove those that do not respond: "
                             + silent.stream().map(PeerId::getEndpoint).toList());
         }
     }
 
-    /** Returns the member of a name. */
+    /** Returns the member with the given name. */
     PeerId member(String address) {
         PeerId plain = RaftReplicatedLog.peer(address);
         return node.get().listPeers().stream()

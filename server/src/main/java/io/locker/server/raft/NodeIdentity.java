@@ -9,46 +9,47 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Who a node is for the other nodes: its name, and which of its data directories it has. A vote and an entry are
- * promised by a node with one directory; with another one, empty or old, it is another member, whose number nobody
- * counts yet.
+ * The identity of a node among its peers: its name and its data directory. Votes and entries are promises of a node
+ * with one particular directory. With another directory, whether empty or old, the node is a different member, which
+ * does not yet count toward majorities.
  *
- * @param node its name: where other nodes reach it
- * @param incarnation the number of its data directory, drawn at random when that was made; not 0
- * @param number how the engine tells members of one name apart: 0 for those who founded the log, else the incarnation
- * @param founders the names of those who founded the log, with the incarnation of each; empty if it is not known
+ * @param node its name, which is its peer address
+ * @param incarnation the nonzero random number that its data directory got when it was created
+ * @param number the number by which SOFAJRaft distinguishes members of the same name: 0 for founders, otherwise the
+ *     incarnation
+ * @param founders the name and incarnation of each founder of the log; empty if unknown
  */
 record NodeIdentity(String node, int incarnation, int number, Map<String, Integer> founders) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final String NONE = "-";
-    private static final int WORDS = 4;
+    private static final int FIELD_COUNT = 4;
 
     NodeIdentity {
         founders = Map.copyOf(founders);
     }
 
-    /** Returns who a node is whose data directory was made just now. */
+    /** Returns the identity of a node with a newly created data directory. */
     static NodeIdentity fresh(String node) {
         return new NodeIdentity(node, 1 + RANDOM.nextInt(Integer.MAX_VALUE - 1), 0, Map.of());
     }
 
-    /** Returns the same node as one of those who founded the log, or as a member by its name alone. */
+    /** Returns this node's identity as a founder of the log, or as a member identified by name alone. */
     NodeIdentity founder(Map<String, Integer> all) {
         return new NodeIdentity(node, incarnation, 0, all);
     }
 
-    /** Returns the same node as a new member, whatever member had its name before. */
+    /** Returns this node's identity as a new member, distinct from any earlier member of that name. */
     NodeIdentity newcomer() {
         return new NodeIdentity(node, incarnation, incarnation, Map.of());
     }
 
-    /** Returns its name in the engine. */
+    /** Returns this node's id in SOFAJRaft. */
     PeerId peer() {
         PeerId plain = RaftReplicatedLog.peer(node);
         return new PeerId(plain.getEndpoint(), number);
     }
 
-    /** Returns it as four words. */
+    /** Returns this identity as four space-separated fields. */
     String text() {
         String all = new TreeMap<>(founders)
                 .entrySet().stream()
@@ -58,21 +59,21 @@ record NodeIdentity(String node, int incarnation, int number, Map<String, Intege
                 " ", node, Integer.toString(incarnation), Integer.toString(number), all.isEmpty() ? NONE : all);
     }
 
-    /** Reads what {@link #text} wrote; empty if it is something else. */
+    /** Parses the result of {@link #text}; returns empty for any other text. */
     static Optional<NodeIdentity> parse(String text) {
-        String[] words = text.split(" ", -1);
-        if (words.length != WORDS) {
+        String[] fields = text.split(" ", -1);
+        if (fields.length != FIELD_COUNT) {
             return Optional.empty();
         }
         try {
             Map<String, Integer> founders = new TreeMap<>();
-            for (String founder : words[3].equals(NONE) ? new String[0] : words[3].split(",", -1)) {
+            for (String founder : fields[3].equals(NONE) ? new String[0] : fields[3].split(",", -1)) {
                 int equals = founder.lastIndexOf('=');
                 founders.put(
                         founder.substring(0, Math.max(0, equals)), Integer.parseInt(founder.substring(equals + 1)));
             }
             NodeIdentity read =
-                    new NodeIdentity(words[0], Integer.parseInt(words[1]), Integer.parseInt(words[2]), founders);
+                    new NodeIdentity(fields[0], Integer.parseInt(fields[1]), Integer.parseInt(fields[2]), founders);
             return read.peer().isEmpty() || read.incarnation < 1 ? Optional.empty() : Optional.of(read);
         } catch (NumberFormatException | LogException e) {
             return Optional.empty();

@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import java.util.List;
 
-/** Makes SOFAJRaft's storage, and tells a listener of each write to the log. */
+/** Creates SOFAJRaft's storage, and notifies a listener of each write to the log. */
 final class ObservedStorageFactory extends DefaultJRaftServiceFactory {
     private final FsyncListener listener;
 

@@ -16,9 +16,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Reads the data directory of a node that does not run, to begin a new log with it: the last snapshot, and all entries
- * after it. Some of them may have been known to this node alone; who sent them was told nothing, or that it is unknown
- * what became of them.
+ * Reads the data directory of a stopped node, to start a new log from it: the last snapshot, and all later entries.
+ * Some of those entries may have existed only on this node. Their senders got either no response or an unknown outcome.
  */
 final class OfflineLogReader {
     private static final String GROUP = "reading";
@@ -32,7 +31,7 @@ final class OfflineLogReader {
         this.machine = machine;
     }
 
-    /** Lets the machine have all there is, and returns the last term. */
+    /** Loads the snapshot and all entries into the state machine, and returns the last term. */
     long read() throws IOException {
         readSnapshot();
         readEntries();
@@ -82,7 +81,7 @@ final class OfflineLogReader {
         }
     }
 
-    /** Reads a directory that no node uses meanwhile. */
+    /** Reads a directory, which no node may use during the call. */
     static long read(Path root, LogStateMachine machine) {
         RocksSettings.apply();
         try (DataDirectory directory = DataDirectory.closed(root)) {

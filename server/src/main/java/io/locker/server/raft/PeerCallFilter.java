@@ -15,15 +15,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands before one of the engine's processors, and sees who calls this node as a member: by its name, with any number
- * and in any group. A refused caller gets the engine's answer for a member that is not there.
+ * A filter in front of one of SOFAJRaft's request processors. It sees every node that calls this one as a member by
+ * name, with any member number and in any group. A refused caller gets SOFAJRaft's response for an unknown member.
  */
 final class PeerCallFilter<T> implements RpcProcessor<T> {
     private final RpcProcessor<T> engine;
     private final PeerId self;
     private final Predicate<String> admits;
 
-    /** Makes a filter; {@code admits} takes the caller's name, and says whether the engine gets the request. */
+    /** Creates a filter; {@code admits} decides from the caller's name whether SOFAJRaft gets the request. */
     PeerCallFilter(RpcProcessor<T> engine, PeerId self, Predicate<String> admits) {
         this.engine = engine;
         this.self = self;
@@ -56,7 +56,7 @@ final class PeerCallFilter<T> implements RpcProcessor<T> {
         return true;
     }
 
-    /** The engine itself refuses what is unreadable, or meant for another node. */
+    /** SOFAJRaft itself refuses requests that are malformed or addressed to another node. */
     private boolean passes(String from, String to) {
         PeerId caller = new PeerId();
         PeerId called = new PeerId();

@@ -4,27 +4,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node says of itself to another one that asks.
+ * The status that a node reports to other nodes.
  *
- * @param identity who it is
- * @param part what it does
- * @param group the name of those who keep its log together; empty if it has none
- * @param members if it is empty, with whom it would found a log; else who counts for majorities, as the engine names
- *     them
+ * @param identity its identity
+ * @param part its current role
+ * @param group the name of its Raft group; empty if it has none
+ * @param members for an empty node, the nodes with which it would found a log; otherwise SOFAJRaft's ids of the voting
+ *     members
  */
 record PeerDiscoveryResponse(NodeIdentity identity, Activity part, String group, List<String> members) {
     private static final String MAGIC = "locker-standing 1 ";
     private static final String NONE = "-";
-    private static final int IDENTITY_WORDS = 4;
-    private static final int WORDS = 7;
+    private static final int IDENTITY_FIELD_COUNT = 4;
+    private static final int FIELD_COUNT = 7;
 
-    /** What a node does. */
+    /** The current role of a node. */
     enum Activity {
-        /** It never voted and has no entry, and waits to learn whether there is a log. */
+        /** The node has never voted or stored an entry, and is waiting to learn whether a log exists. */
         EMPTY,
-        /** It takes part. */
+        /** The node has joined, and is not the leader. */
         FOLLOWS,
-        /** It leads: a majority heeds it. */
+        /** The node is the leader, and a majority follows it. */
         LEADS
     }
 
@@ -37,7 +37,7 @@ record PeerDiscoveryResponse(NodeIdentity identity, Activity part, String group,
         return members.stream().anyMatch(member -> name(member).equals(node));
     }
 
-    /** Returns the name of a node that the engine calls so. */
+    /** Returns the node name in a SOFAJRaft member id. */
     static String name(String member) {
         return RaftReplicatedLog.peer(member).getEndpoint().toString();
     }
@@ -47,23 +47,23 @@ record PeerDiscoveryResponse(NodeIdentity identity, Activity part, String group,
                 + (members.isEmpty() ? NONE : String.join(",", members));
     }
 
-    /** Reads what {@link #text} wrote; empty if it is something else, or of a later version. */
+    /** Parses the result of {@link #text}; returns empty for any other text, including that of a later version. */
     static Optional<PeerDiscoveryResponse> parse(String text) {
         if (!text.startsWith(MAGIC)) {
             return Optional.empty();
         }
-        String[] words = text.substring(MAGIC.length()).split(" ", -1);
-        if (words.length != WORDS) {
+        String[] fields = text.substring(MAGIC.length()).split(" ", -1);
+        if (fields.length != FIELD_COUNT) {
             return Optional.empty();
         }
         Optional<Activity> part = List.of(Activity.values()).stream()
-                .filter(one -> one.name().equals(words[4]))
+                .filter(one -> one.name().equals(fields[4]))
                 .findFirst();
-        return NodeIdentity.parse(String.join(" ", List.of(words).subList(0, IDENTITY_WORDS)))
+        return NodeIdentity.parse(String.join(" ", List.of(fields).subList(0, IDENTITY_FIELD_COUNT)))
                 .flatMap(identity -> part.map(does -> new PeerDiscoveryResponse(
                         identity,
                         does,
-                        words[5].equals(NONE) ? "" : words[5],
-                        words[6].equals(NONE) ? List.of() : List.of(words[6].split(",", -1)))));
+                        fields[5].equals(NONE) ? "" : fields[5],
+                        fields[6].equals(NONE) ? List.of() : List.of(fields[6].split(",", -1)))));
     }
 }

@@ -16,16 +16,16 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine's client for other nodes, which connects in the background.
+ * SOFAJRaft's client for other nodes, which connects in the background.
  *
- * <p>The engine connects by a ping, under the node's lock, to one node after the other. A ping to a machine that is
+ * <p>SOFAJRaft connects by a ping, under the node's lock, to one node after the other. A ping to a machine that is
  * switched off takes longer than a vote may, so the candidate would give up before it had asked the living nodes.
  */
 final class PeerRpcClient extends BoltRpcClient {
     private final long maxWait;
     private final Map<Endpoint, Ping> pings = new ConcurrentHashMap<>();
 
-    /** A ping, and until when callers wait for it. */
+    /** A pending ping, and the deadline until which callers wait for it. */
     private record Ping(FutureTask<Object> answer, long awaitedUntil) {}
 
     PeerRpcClient(Duration maxWait) {

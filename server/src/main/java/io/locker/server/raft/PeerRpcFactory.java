@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 @SPI(priority = 1)
 public final class PeerRpcFactory extends BoltRaftRpcFactory {
 
-    /** A vote waits for a new connection for one such part of the election timeout. */
+    /** A vote request waits for a new connection for the election timeout divided by this number. */
     private static final int PARTS_OF_A_VOTE = 5;
 
     /** Creates the factory. Called by SOFAJRaft. */

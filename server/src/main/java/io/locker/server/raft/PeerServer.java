@@ -17,10 +17,10 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The engine's server for other nodes, but for what it does when a connection of one ends. The engine would throw away
- * what it has for that node, and wait up to 15 seconds for an entry that is just being taken, with a lock that this
- * entry needs, and the first one of the next leader: nobody led meanwhile. Here it stays until the server is shut down;
- * there is one for each other node, and it goes on when that node connects again.
+ * SOFAJRaft's server for other nodes, with different handling of closed connections. SOFAJRaft would discard its state
+ * for that node, and wait up to 15 seconds for an entry in progress. It would do so while holding a lock that both this
+ * entry and the next leader's first entry need, leaving the cluster without a leader. This server keeps that state
+ * until shutdown; there is one per peer, which is reused when the peer reconnects.
  */
 final class PeerServer extends BoltRpcServer {
     private static final int ATTEMPTS = 20;
@@ -37,11 +37,11 @@ final class PeerServer extends BoltRpcServer {
     }
 
     /**
-     * Opens the port for other nodes; a node that was stopped just now may give it back a little late.
+     * Opens the peer port, allowing for a recently stopped node that releases it late.
      *
-     * @param at the name or number at which others are listened to
-     * @param answer what this node says of itself to another one that says how it stands
-     * @param admits takes the name of a node that calls this one as a member; false refuses the call
+     * @param at the host name or IP address to listen on
+     * @param answer returns this node's status in response to another node's status
+     * @param admits decides from the name of a node that calls this one as a member whether to accept the call
      * @throws LogException if the port cannot be opened
      */
     static PeerServer open(
@@ -52,7 +52,7 @@ final class PeerServer extends BoltRpcServer {
             Predicate<String> admits) {
         RuntimeException last = null;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            // What the factory makes listens at every address of the machine.
+            // A server from SOFAJRaft's factory would listen on all addresses of the machine.
             PeerServer server =
                     new PeerServer(new com.alipay.remoting.rpc.RpcServer(at, self.getPort(), true), self, admits);
             options.tls().ifPresent(tls -> {
@@ -74,9 +74,9 @@ final class PeerServer extends BoltRpcServer {
                 "The port for other nodes cannot be opened. port=" + self.getPort() + " listen=" + at, last);
     }
 
-    /** The engine answers no remote commands here, so one of its messages is free for {@link PeerStatusClient}. */
+    /** SOFAJRaft's remote commands are disabled, so one of its message types is free for {@link PeerStatusClient}. */
     @Override
-    @SuppressWarnings("rawtypes") // as the engine has it
+    @SuppressWarnings("rawtypes") // the overridden method uses the raw type
     public void registerProcessor(RpcProcessor processor) {
         if (!(processor instanceof GetPeersRequestProcessor)) {
             RpcProcessor<?> engine = processor;
@@ -96,7 +96,7 @@ final class PeerServer extends BoltRpcServer {
     @Override
     public void shutdown() {
         super.shutdown();
-        // On a thread of its own, as it waits for entries that are being taken, and a node that failed may take none.
+        // Use a separate thread: this waits for entries in progress, which a failed node may never finish.
         DaemonThreads.start("locker-peers-end", () -> takers.forEach(AppendEntriesRequestProcessor::destroy));
     }
 }

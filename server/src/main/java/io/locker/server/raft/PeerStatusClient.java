@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * Asks other nodes how they stand, on their ports for nodes. The question goes in a message that the engine has for its
- * own remote commands, which are off: a node of an earlier version answers that it refuses, or knows no such group.
+ * Queries the status of other nodes on their peer ports. The request reuses a message type of SOFAJRaft's remote
+ * commands, which are disabled. A node of an earlier version responds with a refusal or an unknown group.
  */
 final class PeerStatusClient implements AutoCloseable {
     private static final int THREADS = 3;
@@ -41,9 +41,10 @@ final class PeerStatusClient implements AutoCloseable {
     }
 
     /**
-     * Asks a node.
+     * Queries a node.
      *
-     * @return completes with what it said; empty if it did not understand; exceptionally if it did not answer
+     * @return a future for its status, which is empty if the node did not understand the request, and fails if the node
+     *     did not respond
      */
     CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String node, PeerDiscoveryResponse own) {
         CompletableFuture<Optional<PeerDiscoveryResponse>> answer = new CompletableFuture<>();
@@ -51,7 +52,7 @@ final class PeerStatusClient implements AutoCloseable {
             answer.completeExceptionally(new LogException("This node was closed.", null));
             return answer;
         }
-        GetPeersRequest question =
+        GetPeersRequest request =
                 GetPeersRequest.newBuilder().setGroupId(own.text()).build();
         RpcResponseClosureAdapter<GetPeersResponse> done = new RpcResponseClosureAdapter<>() {
             @Override
@@ -67,16 +68,16 @@ final class PeerStatusClient implements AutoCloseable {
                 }
             }
         };
-        var unused = client.invokeWithDone(RaftReplicatedLog.peer(node).getEndpoint(), question, done, MILLIS);
+        var unused = client.invokeWithDone(RaftReplicatedLog.peer(node).getEndpoint(), request, done, MILLIS);
         return answer.orTimeout(2 * MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Most nodes never ask anything, so threads begin with the first question. */
+    /** Starts the client's threads at the first query, because most nodes never send one. */
     private synchronized boolean open() {
         return !closed && client.init(options);
     }
 
-    /** Asks nodes beside one another, and waits for all; who did not answer is missing in what is returned. */
+    /** Queries nodes concurrently, and waits for all. A node that did not respond is absent from the result. */
     Map<String, Optional<PeerDiscoveryResponse>> askAll(List<String> nodes, PeerDiscoveryResponse own) {
         Map<String, CompletableFuture<Optional<PeerDiscoveryResponse>>> asked = new HashMap<>();
         nodes.forEach(node -> asked.put(node, ask(node, own)));
@@ -91,8 +92,8 @@ final class PeerStatusClient implements AutoCloseable {
         return answers;
     }
 
-    /** There is nothing more to ask for now: ends threads and connections until the next question. */
-    synchronized void rest() {
+    /** Stops the threads and closes the connections until the next query. */
+    synchronized void disconnect() {
         client.shutdown();
     }
 
@@ -102,7 +103,7 @@ final class PeerStatusClient implements AutoCloseable {
         client.shutdown();
     }
 
-    /** Answers such questions; who asks says how he stands. */
+    /** Responds to status queries, each of which carries the sender's own status. */
     static final class PeerStatusResponder extends RpcRequestProcessor<GetPeersRequest> {
         private final UnaryOperator<PeerDiscoveryResponse> answer;
 

@@ -13,8 +13,8 @@ import java.util.List;
 import javax.net.ssl.SSLEngine;
 
 /**
- * TLS between nodes, put in front of all that the transport does with a connection. The transport's own settings for it
- * hold for the whole process, keep the key in another form on the disk, and do not look whose certificate it is.
+ * TLS between nodes, as the first handler of each of the transport's connections. The transport's own TLS settings are
+ * unsuitable: they are global to the process, need the key in another file format, and do not verify the host name.
  */
 final class PeerTls implements ExtendedNettyChannelHandler {
     private static final String NAME = "locker-tls";
@@ -25,12 +25,12 @@ final class PeerTls implements ExtendedNettyChannelHandler {
         this.front = front;
     }
 
-    /** For connections that come in. */
+    /** Returns the handler for incoming connections. */
     static PeerTls in(ReloadingTls tls) {
         return new PeerTls(new In(tls));
     }
 
-    /** For connections to others. */
+    /** Returns the handler for outgoing connections. */
     static PeerTls out(ReloadingTls tls) {
         return new PeerTls(new Out(tls));
     }
@@ -45,7 +45,7 @@ final class PeerTls implements ExtendedNettyChannelHandler {
         return List.of();
     }
 
-    /** Makes way for TLS, right behind itself. */
+    /** Inserts the TLS handler directly after this handler. */
     private static void begin(ChannelHandlerContext at, SSLEngine engine) {
         at.pipeline().addAfter(at.name(), NAME, new SslHandler(engine));
     }
@@ -72,7 +72,7 @@ final class PeerTls implements ExtendedNettyChannelHandler {
             this.tls = tls;
         }
 
-        /** Only now it is known whose certificate has to be shown. */
+        /** Starts TLS here, because only now is the host known whose certificate must be verified. */
         @Override
         public void connect(
                 ChannelHandlerContext at, SocketAddress remote, SocketAddress local, ChannelPromise promise) {

@@ -6,8 +6,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
 /**
- * Writes a great file and forces it to the disk every few megabytes. If all were forced at the end, whoever forces a
- * few bytes to the same disk meanwhile, as the log does for each entry, would wait for all of it.
+ * Writes a large file, and forces it to disk every few megabytes. With a single force at the end, any small concurrent
+ * force on the same disk, such as the log's for each entry, would wait for the whole file.
  */
 final class PeriodicSyncOutputStream extends OutputStream {
     private static final int STEP = 4 << 20;
@@ -36,7 +36,7 @@ final class PeriodicSyncOutputStream extends OutputStream {
         }
     }
 
-    /** Forces what is left. */
+    /** Forces the remaining bytes to disk. */
     @Override
     public void flush() throws IOException {
         channel.force(true);

@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /**
- * What a node promised with a data directory: votes and entries. The engine writes down the term before it votes and
- * before it takes the first entry, so a directory without a term promised nothing.
+ * Checks the votes and entries in a data directory. SOFAJRaft stores the term before it votes and before it accepts the
+ * first entry, so a directory without a term has neither.
  */
 final class RaftFilesCheck {
-    /** Is there until the log of restored data was opened for the first time. */
+    /** A marker file that exists until the log of restored data is first opened. */
     static final String NO_LOG = "no-log-yet";
 
     private final Path root;
@@ -58,21 +58,21 @@ final class RaftFilesCheck {
     }
 
     /**
-     * Whether nothing is missing, as far as can be seen.
+     * Returns whether no file is evidently missing.
      *
-     * @param known whether the directory was opened by a version that says when there need not be a log
+     * @param known whether the directory was opened by a version that marks a legitimately absent log
      */
     boolean isComplete(boolean known) {
         boolean log = Files.exists(root.resolve("log").resolve("CURRENT"));
         return voted && (log || !known || Files.exists(root.resolve(NO_LOG)));
     }
 
-    /** The next start finds no log, and that is right. */
+    /** Records that the next start will legitimately find no log. */
     static void expectNoLog(Path root) throws IOException {
         DataDirectory.writeDurably(root.resolve(NO_LOG), "");
     }
 
-    /** There is a log from now on. */
+    /** Records that a log must exist from now on. */
     static void expectLog(Path root) throws IOException {
         Files.deleteIfExists(root.resolve(NO_LOG));
     }

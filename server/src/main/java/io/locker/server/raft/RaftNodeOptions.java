@@ -8,11 +8,12 @@ import io.locker.server.tls.ReloadingTls;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Turns a node's settings into the engine's options. */
+/** Converts a node's settings to SOFAJRaft's options. */
 final class RaftNodeOptions {
     /**
-     * Nodes look whether there is a leader at intervals of the election timeout and a random part of this share of it,
-     * so that they do not stand at the same moment. The greater the share, the later a leader's death is seen.
+     * Nodes check for a leader at intervals of the election timeout plus a random delay of up to the timeout divided by
+     * this number, so that they do not become candidates simultaneously. A longer delay detects a leader's failure
+     * later.
      */
     private static final int ELECTION_SPREAD = 4;
 
@@ -45,7 +46,7 @@ final class RaftNodeOptions {
         options.setSnapshotUri(directory.part("snapshot"));
         options.setSnapshotIntervalSecs(NO_TIMED_SNAPSHOTS);
         options.setDisableCli(true);
-        // These wait for their moments; the engine's own timers look at the clock a thousand times a second.
+        // The shared timers sleep until they are due; SOFAJRaft's own timers poll the clock a thousand times a second.
         options.setSharedElectionTimer(true);
         options.setSharedVoteTimer(true);
         options.setSharedStepDownTimer(true);
@@ -53,7 +54,9 @@ final class RaftNodeOptions {
         return options;
     }
 
-    /** Returns who founded the log; of use while it has no entry. Directories of earlier versions do not say it. */
+    /**
+     * Returns the founders, which matter while the log is empty. Directories of earlier versions do not record them.
+     */
     private static Collection<String> founders(RaftSettings settings, NodeIdentity self) {
         boolean unsaid = self.number() == 0
                 && self.founders().isEmpty()

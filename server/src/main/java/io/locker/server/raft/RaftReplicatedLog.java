@@ -44,7 +44,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private final FsyncListener fsyncs;
     private final RaftStateMachine adapter;
     private final PeerServer port;
-    private final PeerStatusClient questions;
+    private final PeerStatusClient statusClient;
     private final MembershipChanges members;
     private final ClusterJoin entrance;
     private final SecondClusterGuard guard;
@@ -65,9 +65,9 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         this.directory = directory;
         guard = new SecondClusterGuard(settings.directory(), new JoiningRaftLog());
         adapter = new RaftStateMachine(machine, guard::membersCommitted);
-        questions = new PeerStatusClient(tls);
-        members = new MembershipChanges(this::node, this::standing, questions);
-        entrance = new ClusterJoin(new JoiningRaftLog(), questions, settings);
+        statusClient = new PeerStatusClient(tls);
+        members = new MembershipChanges(this::node, this::standing, statusClient);
+        entrance = new ClusterJoin(new JoiningRaftLog(), statusClient, settings);
         port = PeerServer.open(
                 peer(settings.address()), settings.listen(), new TlsNodeOptions(tls), this::answer, this::admits);
     }
@@ -79,7 +79,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         try {
             boolean decided = !directory.isOpen();
             if (!decided && role.others().isEmpty() && !entrance.listensFirst()) {
-                // There is nobody to ask, or to listen for.
+                // There are no other nodes to query or to listen for.
                 begin(role.evaluateRound(Map.of()).or(() -> role.evaluateRound(Map.of())));
                 decided = true;
             } else if (decided) {
@@ -94,11 +94,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         }
     }
 
-    /** What the way into the log and the guard need of it. */
+    /** The view of this log that {@link ClusterJoin} and {@link SecondClusterGuard} use. */
     private final class JoiningRaftLog implements ClusterJoin.JoiningNode, SecondClusterGuard.GuardedNode {
         @Override
         public CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String other, PeerDiscoveryResponse own) {
-            return questions.ask(other, own);
+            return statusClient.ask(other, own);
         }
 
         @Override
@@ -131,7 +131,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         }
     }
 
-    /** Takes part, as was decided, or else as who is written in the directory. */
+    /** Starts the Raft node in the given role, or else with the identity stored in the directory. */
     private void begin(Optional<BootstrapDecision.Role> role) {
         changing.lock();
         try {
@@ -163,7 +163,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         return fresh;
     }
 
-    /** Returns the engine's part; throws IllegalStateException while this node does not take part. */
+    /** Returns SOFAJRaft's node; throws IllegalStateException until this node has joined. */
     Node node() {
         RaftGroupService present = service;
         Node node = present == null ? null : present.getRaftNode();
@@ -173,7 +173,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         return node;
     }
 
-    /** Says how this node stands, for other nodes. */
+    /** Returns this node's status for other nodes. */
     private PeerDiscoveryResponse standing() {
         RaftSettings.Group group = settings.group();
         if (service == null) {
@@ -207,8 +207,8 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     /**
-     * Connects with the other nodes. The first vote would do that else, and each moment that it takes is one in which
-     * another node begins a vote of its own, so that neither is elected.
+     * Connects to the other nodes in advance. Otherwise the first election would have to connect, and during that delay
+     * another node could start its own election, so that neither wins.
      */
     private void connectToPeers() {
         if (node() instanceof NodeImpl open) {
@@ -311,11 +311,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         try {
             node().apply(task);
         } catch (IllegalStateException e) {
-            failed.accept(AppendFailure.NOT_APPENDED); // it takes no part yet, or is being closed
+            failed.accept(AppendFailure.NOT_APPENDED); // the node has not joined yet, or is closing
         }
     }
 
-    /** Only being busy is told before anything is appended and never after. */
+    /** Only EBUSY guarantees that the entry was not appended. */
     private static AppendFailure failure(Status status) {
         return status.getRaftError() == RaftError.EBUSY ? AppendFailure.NOT_APPENDED : AppendFailure.UNKNOWN;
     }
@@ -326,7 +326,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         var unused =
                 led.completeOnTimeout(false, CONFIRM_SECONDS, TimeUnit.SECONDS).thenAccept(done);
         try {
-            // The engine's own timeout would start one more timer that looks at the clock a thousand times a second.
+            // SOFAJRaft's own timeout would start another timer that polls the clock a thousand times a second.
             node().readIndex(new byte[0], new ReadIndexClosure(-1) {
                 @Override
                 public void run(Status status, long index, byte[] context) {
@@ -334,7 +334,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                 }
             });
         } catch (IllegalStateException e) {
-            led.complete(false); // it is being closed
+            led.complete(false); // the node is closing
         }
     }
 
@@ -355,7 +355,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                     .map(member -> member.getEndpoint().toString())
                     .toList();
         } catch (IllegalStateException e) {
-            return List.of(); // it does not lead
+            return List.of(); // this node is not the leader
         }
     }
 
@@ -363,11 +363,11 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         try {
             return node().getLeaderId();
         } catch (IllegalStateException e) {
-            return null; // it was closed
+            return null; // the node is closed
         }
     }
 
-    /** An engine that has failed or was closed says nothing any more; what it said last holds then. */
+    /** Returns the last applied index. After SOFAJRaft has failed or was closed, returns the last known value. */
     private long applied() {
         try {
             long now = node().getLastAppliedLogIndex();
@@ -394,7 +394,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
 
     @Override
     public CompletableFuture<Void> snapshot() {
-        // On another thread: it is the machine's that asks, and its engine would wait for itself.
+        // Use another thread: the caller is the state machine's thread, so SOFAJRaft would deadlock.
         return MembershipChanges.whenDone("The snapshot was not saved.", done -> {
             Node open = node();
             var unused = ThreadPoolsFactory.runInThread(directory.group(), () -> open.snapshot(done));
@@ -439,8 +439,8 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         }
         adapter.close();
         entrance.close();
-        questions.close();
-        changing.lock(); // not while the engine is being started
+        statusClient.close();
+        changing.lock(); // waits until SOFAJRaft has finished starting
         try {
             end();
         } finally {

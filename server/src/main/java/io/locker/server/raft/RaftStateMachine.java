@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Hands what the engine tells on to the machine, and ends this node's part as soon as the machine throws anything. */
+/** Forwards SOFAJRaft's callbacks to the state machine, and stops this node's log if the state machine throws. */
 final class RaftStateMachine extends StateMachineAdapter {
     private static final System.Logger LOG = System.getLogger(RaftStateMachine.class.getName());
     private static final String FILE = "table";
@@ -48,7 +48,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         this.membersCommitted = membersCommitted;
     }
 
-    /** The machine is not called after this, but for a call that is under way. */
+    /** Stops calling the state machine; a call in progress may still finish. */
     void close() {
         stopped.set(true);
     }
@@ -57,7 +57,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         return term.get();
     }
 
-    /** Returns the members that were decided on last, as the engine names them; empty if this node was opened later. */
+    /** Returns SOFAJRaft's ids of the last committed members; empty if none were committed since this node started. */
     List<String> members() {
         return members;
     }
@@ -88,7 +88,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         return bytes;
     }
 
-    /** This node cannot take part. */
+    /** Reports a failure that stops this node's log. */
     void fail(LogException why) {
         stop(why);
     }
@@ -168,8 +168,8 @@ final class RaftStateMachine extends StateMachineAdapter {
     }
 
     /**
-     * Writes the image, and returns when it is on the disk. Whatever is thrown is told, also that there is no memory:
-     * else the engine would wait for this snapshot for ever, and the log would grow.
+     * Writes the image, and forces it to disk. Every throwable is reported, even an OutOfMemoryError, or else SOFAJRaft
+     * would wait for this snapshot forever and the log would keep growing.
      */
     static Status write(LogStateMachine.Image image, SnapshotWriter writer) {
         Path file = Path.of(writer.getPath(), FILE);
@@ -178,7 +178,7 @@ final class RaftStateMachine extends StateMachineAdapter {
             FilePermissions.close(file);
             OutputStream out = new BufferedOutputStream(new PeriodicSyncOutputStream(channel), BUFFER);
             image.writeTo(out);
-            out.flush(); // forces the rest
+            out.flush(); // forces the remaining bytes to disk
         } catch (IOException | RuntimeException | Error e) {
             return new Status(RaftError.EIO, "The snapshot cannot be written. file=%s why=%s", file, e);
         }
@@ -200,7 +200,7 @@ final class RaftStateMachine extends StateMachineAdapter {
         }
     }
 
-    /** Lets a machine load what a snapshot has. */
+    /** Loads a snapshot into a state machine. */
     static void read(LogStateMachine machine, SnapshotReader reader) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(Path.of(reader.getPath(), FILE)), BUFFER)) {
             machine.load(in);

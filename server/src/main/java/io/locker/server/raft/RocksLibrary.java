@@ -32,7 +32,7 @@ final class RocksLibrary {
         RocksDB.loadLibrary();
     }
 
-    /** A loaded library needs its file no more. Windows refuses to delete it, and it then stays. */
+    /** Deletes the file after loading, as it is no longer needed. On Windows the deletion fails, and the file stays. */
     private static void loadAndDelete(File directory) throws IOException {
         try {
             NativeLibraryLoader.getInstance().loadLibrary(directory.getPath());

@@ -8,32 +8,32 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.WALRecoveryMode;
 
-/** How the entries are kept on the disk. */
+/** The RocksDB settings for storing log entries. */
 final class RocksSettings {
     private static final long WAL_BYTES = 256L << 20;
     private static final long BUFFER_BYTES = 32L << 20;
     private static final int BUFFERS = 3;
 
-    private static final ReentrantLock GUARD = new ReentrantLock();
+    private static final ReentrantLock MUTEX = new ReentrantLock();
 
     private static boolean applied;
 
     private RocksSettings() {}
 
     /**
-     * Takes effect for all logs of this process. A record that is damaged may have been acknowledged, and then the log
-     * is not opened; one that is torn at the end was not, and {@link TornRecordRepair} has cut it off. (The default
-     * would open the log and leave out everything behind the damage, as if it had never been acknowledged.)
+     * Applies the settings to all logs of this process. A damaged record may have been acknowledged, so it prevents the
+     * log from opening. A torn last record was not acknowledged, and {@link TornRecordRepair} has already removed it.
+     * (By default, RocksDB would open the log and silently drop everything after the damage.)
      */
     static void apply() {
-        GUARD.lock();
+        MUTEX.lock();
         try {
             if (!applied) {
                 register();
                 applied = true;
             }
         } finally {
-            GUARD.unlock();
+            MUTEX.unlock();
         }
     }
 
@@ -45,7 +45,7 @@ final class RocksSettings {
         options.setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
         options.setKeepLogFileNum(4);
         StorageOptionsFactory.registerRocksDBOptions(RocksDBLogStorage.class, options);
-        // The engine's defaults take 256 MB outside the heap before the first flush, and up to three times that.
+        // SOFAJRaft's defaults take 256 MB outside the heap before the first flush, and up to three times that.
         ColumnFamilyOptions buffers = StorageOptionsFactory.getDefaultRocksDBColumnFamilyOptions();
         buffers.setWriteBufferSize(BUFFER_BYTES);
         buffers.setMinWriteBufferNumberToMerge(1);

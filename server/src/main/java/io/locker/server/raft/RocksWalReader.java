@@ -9,9 +9,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /**
- * What stands in one of the files into which RocksDB writes before it confirms. They have blocks of 32 KiB; a record is
- * one piece in a block, or a first, middle and last ones in several. A piece has a checksum, its length and its type in
- * front.
+ * Reads one of RocksDB's write-ahead log files. Such a file consists of 32 KiB blocks. A record is either one fragment
+ * in a block, or first, middle and last fragments in several blocks. Each fragment begins with its checksum, length and
+ * type.
  */
 final class RocksWalReader {
     private static final int BLOCK = 32 << 10;
@@ -33,30 +33,30 @@ final class RocksWalReader {
 
     private RocksWalReader() {}
 
-    /** Reads a file, as far as there is something to find out. */
+    /** Reads as much of a file as is needed to locate any damage. */
     static RocksWalReader read(Path file) throws IOException {
         RocksWalReader read = new RocksWalReader();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             read.size = channel.size();
             for (long at = 0; at < read.size && !read.goesOn; at += BLOCK) {
                 read.fill(channel, at);
-                read.look(at);
+                read.scanBlock(at);
             }
         }
         return read;
     }
 
-    /** Returns where the last record ends that is whole, with all before it. */
+    /** Returns the offset up to which all records are intact. */
     long sound() {
         return sound;
     }
 
-    /** Returns how many bytes stand behind that. */
+    /** Returns the number of bytes after the intact records. */
     long torn() {
         return size - sound;
     }
 
-    /** Says whether another record begins behind one that is not whole. */
+    /** Returns whether another record begins after a damaged one. */
     boolean goesOn() {
         return goesOn;
     }
@@ -64,12 +64,12 @@ final class RocksWalReader {
     private void fill(FileChannel channel, long at) throws IOException {
         block.clear();
         while (block.hasRemaining() && channel.read(block, at + block.position()) >= 0) {
-            // as much as there is
+            // read until the block is full or the file ends
         }
         block.flip();
     }
 
-    private void look(long at) {
+    private void scanBlock(long at) {
         int position = 0;
         while (block.limit() - position >= HEADER && !goesOn) {
             int length = piece(position);
@@ -77,14 +77,14 @@ final class RocksWalReader {
                 take(block.get(position + TYPE), at + position + length);
                 position += length;
             } else {
-                // A damaged length says nothing of where the next one begins.
+                // The length may be damaged, so it does not show where the next fragment begins.
                 damaged = true;
                 position++;
             }
         }
     }
 
-    /** Returns the length of the piece that begins here; 0 if none does, or a damaged one. */
+    /** Returns the length of the fragment at this position; 0 if there is none, or it is damaged. */
     private int piece(int position) {
         int type = block.get(position + TYPE);
         int length = HEADER + (block.getShort(position + 4) & 0xffff);

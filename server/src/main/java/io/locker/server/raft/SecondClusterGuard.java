@@ -11,14 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Guards a cluster that one node founded and that never had another member. Nobody of that cluster can call the node,
- * so a caller is of another one: perhaps of the one that the node belonged to before it lost its disk.
+ * Protects a cluster that one node founded and that never had another member. No node of that cluster can call this
+ * node, so any caller belongs to another cluster, perhaps the one that this node was in before it lost its disk.
  *
- * <p>Such calls are refused, as the engine would mix the two logs. The node stops for good only if the caller leads a
- * cluster that counts it as a member and can be its earlier one.
+ * <p>Such calls are refused, because SOFAJRaft would mix the two logs. The node stops permanently only if the caller
+ * leads a cluster that counts it as a member and could be its earlier cluster.
  */
 final class SecondClusterGuard {
-    /** This file is there from the founding until a second member is committed. */
+    /** A marker file that exists from the founding until a second member is committed. */
     static final String ALONE = "alone";
 
     /** This file keeps the node from starting, or it would grant locks after each restart until it is called again. */
@@ -32,20 +32,20 @@ final class SecondClusterGuard {
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile boolean alone;
 
-    /** What the guard needs of its node. */
+    /** The node that is protected. */
     interface GuardedNode {
 
-        /** Says how it stands. */
+        /** Returns the node's current status. */
         PeerDiscoveryResponse standing();
 
         /** Asks another node, as {@link PeerStatusClient#ask} does. */
         CompletableFuture<Optional<PeerDiscoveryResponse>> ask(String other, PeerDiscoveryResponse own);
 
-        /** It cannot take part. */
+        /** Called if the node must stop. */
         void failed(LogException why);
     }
 
-    /** Throws LogException if the data directory is of a second cluster that was stopped. */
+    /** Throws LogException if the data directory belongs to a second cluster that was stopped. */
     SecondClusterGuard(Path root, GuardedNode node) {
         this.root = root;
         this.node = node;
@@ -55,12 +55,12 @@ final class SecondClusterGuard {
         alone = Files.exists(root.resolve(ALONE));
     }
 
-    /** The node is about to take part, with an empty data directory. */
+    /** Called before the node joins with an empty data directory. */
     void beginsAs(NodeIdentity self) {
         setAlone(self.founders().keySet().equals(Set.of(self.node())));
     }
 
-    /** A former member may call at any later time, so the guard ends for good when there is a second one. */
+    /** Disables the guard permanently once there is a second member, because a former member may call at any time. */
     void membersCommitted(List<String> members) {
         if (alone && members.size() > 1) {
             setAlone(false);
@@ -85,7 +85,7 @@ final class SecondClusterGuard {
         DataDirectory.syncDirectory(root);
     }
 
-    /** Returns whether the engine may get a request of this node. */
+    /** Returns whether SOFAJRaft may receive a request from the given node. */
     boolean admits(String caller) {
         if (!alone) {
             return true;
@@ -107,7 +107,7 @@ final class SecondClusterGuard {
     }
 
     private void check(String caller, PeerDiscoveryResponse own) {
-        // A leader tries to take in a node that says that it takes part.
+        // Report this node as empty, because a leader would try to add a node that claims to have joined.
         PeerDiscoveryResponse outsider =
                 new PeerDiscoveryResponse(own.identity(), PeerDiscoveryResponse.Activity.EMPTY, "", List.of());
         var unused = CompletableFuture.completedFuture(caller)
@@ -118,8 +118,9 @@ final class SecondClusterGuard {
     }
 
     /**
-     * A node that does not lead may be a forgotten one. A leader that does not count this node only tries to add it.
-     * One that a restore made under another cluster name counts whatever nodes the restore was told.
+     * Returns whether the other node leads this node's earlier cluster. A non-leader may be a stale node. A leader that
+     * does not count this node is only trying to add it. A cluster restored under another name counts whichever nodes
+     * the restore was given.
      */
     private static boolean leadsEarlierCluster(PeerDiscoveryResponse other, PeerDiscoveryResponse own) {
         boolean madeByRestore =

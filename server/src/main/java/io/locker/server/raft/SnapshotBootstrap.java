@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Writes the data of a node that has nothing but a snapshot, as if it had been in the group at that entry and in that
- * term and had voted for nobody. The next term is a later one.
+ * Writes the data of a node that has only a snapshot, as if the node had been a member at that index and term and had
+ * not voted. The next election uses a later term.
  */
 final class SnapshotBootstrap {
     private final RaftSettings settings;

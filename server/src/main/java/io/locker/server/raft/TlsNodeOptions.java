@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import io.locker.server.tls.ReloadingTls;
 import java.util.Optional;
 
-/** The engine's options of one node, with what its connections to others need. */
+/** SOFAJRaft's options for one node, extended with the TLS settings for its peer connections. */
 final class TlsNodeOptions extends NodeOptions {
     private final Optional<ReloadingTls> tls;
 

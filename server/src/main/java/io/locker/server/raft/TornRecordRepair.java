@@ -15,12 +15,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The record that was being written when the machine lost its power. It is the last one, since each is on the disk
- * before the next one is begun, and was confirmed to nobody. What the disk has of it can be anything: a part, zeros in
- * the place of some pages, or what stood there before.
+ * Removes the record that was being written when the machine lost power. That record is the last one, because each is
+ * forced to disk before the next begins, and it was never acknowledged. The disk may hold any remnant of it: a part,
+ * pages of zeros, or earlier contents.
  *
- * <p>RocksDB refuses a checksum that is wrong in the last record as it does anywhere else, and where it finds zeros or
- * a length that is too great it leaves out whatever follows without a word. So the files are looked at before it does.
+ * <p>RocksDB refuses a wrong checksum in the last record as in any other, and silently drops everything after zeros or
+ * an excessive length. The files are therefore checked before RocksDB opens them.
  */
 final class TornRecordRepair {
     private static final System.Logger LOG = System.getLogger(TornRecordRepair.class.getName());
@@ -29,10 +29,10 @@ final class TornRecordRepair {
     private TornRecordRepair() {}
 
     /**
-     * Cuts off the last record if it is not whole.
+     * Truncates the last record if it is incomplete.
      *
      * @param directory where RocksDB keeps its files; may be missing
-     * @throws LogException if a record is damaged and another one follows, so that it may have been confirmed
+     * @throws LogException if a record is damaged and another one follows, so that it may have been acknowledged
      */
     static void cutOff(Path directory) {
         if (!Files.isDirectory(directory)) {
@@ -66,7 +66,7 @@ final class TornRecordRepair {
                 null);
     }
 
-    /** In the order in which they were written: their names are numbers. */
+    /** Returns the files in the order in which they were written, which is the numeric order of their names. */
     private static List<Path> files(Path directory) throws IOException {
         try (Stream<Path> names = Files.list(directory)) {
             List<Path> files = new ArrayList<>(

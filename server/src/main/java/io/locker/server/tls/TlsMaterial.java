@@ -18,7 +18,7 @@ public final class TlsMaterial {
         this.trusted = List.copyOf(trusted);
     }
 
-    /** Reads what is in the files, certificates, key, and whom to trust; throws IllegalArgumentException. */
+    /** Parses the certificates, the key and the trusted CAs; throws IllegalArgumentException if they are invalid. */
     static TlsMaterial of(TlsFiles files, List<byte[]> contents) {
         List<X509Certificate> certificates =
                 reading(files.certificates().toString(), () -> Pem.certificates(contents.get(0)));

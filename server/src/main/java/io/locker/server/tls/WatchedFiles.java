@@ -48,11 +48,11 @@ public final class WatchedFiles<T> implements AutoCloseable {
      */
     public interface Reading<T> {
         /**
-         * Makes it.
+         * Derives the value.
          *
          * @param contents the bytes of each file
-         * @return what they say
-         * @throws IllegalArgumentException if they make no sense; the message says in one sentence why
+         * @return the value
+         * @throws IllegalArgumentException if the contents are invalid; the message gives the reason in one sentence
          */
         T of(List<byte[]> contents);
     }
@@ -84,7 +84,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
     public static <T> WatchedFiles<T> open(String what, List<Path> files, Reading<T> reading, Duration every) {
         WatchedFiles<T> watched = new WatchedFiles<>(what, files, reading);
         long nanos = every.toNanos();
-        var unused = watched.timer.scheduleWithFixedDelay(watched::look, nanos, nanos, TimeUnit.NANOSECONDS);
+        var unused = watched.timer.scheduleWithFixedDelay(watched::poll, nanos, nanos, TimeUnit.NANOSECONDS);
         return watched;
     }
 
@@ -106,7 +106,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         listener = told;
     }
 
-    private void look() {
+    private void poll() {
         try {
             compare();
         } catch (IOException e) {
@@ -135,7 +135,7 @@ public final class WatchedFiles<T> implements AutoCloseable {
         }
     }
 
-    /** Once for each trouble, as this is called again and again. */
+    /** Logs each distinct problem only once, because every poll calls this method. */
     private void complain(String sentence, Throwable why) {
         if (!sentence.equals(trouble)) {
             trouble = sentence;

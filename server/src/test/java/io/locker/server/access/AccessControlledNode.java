@@ -19,13 +19,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** One real node with access control in front of it. The token of a user is his name, made long. */
+/** A real node with access control. A user's token is the user name, padded to the required length. */
 final class AccessControlledNode implements AutoCloseable {
     static final long NOON = 1_800_000_000_000_000L;
 
     private static final Duration EVERY = Duration.ofMillis(20);
 
-    /** All nodes stand still at once when this process does, which is no reason to choose another leader. */
+    /** Long, because a pause of this process stalls all nodes at once and must not cause an election. */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
     private final Path folder;
@@ -45,7 +45,7 @@ final class AccessControlledNode implements AutoCloseable {
         Await.until("the node serves", () -> server.status().serves());
     }
 
-    /** Starts a node of the server, without a network towards clients. */
+    /** Starts a server node without client endpoints. */
     static ServerEngine node(Path data, List<String> members, int number) {
         String name = members.get(number);
         RaftSettings raft = new RaftSettings(data, name, "127.0.0.1", members, ELECTION_TIMEOUT);
@@ -70,7 +70,7 @@ final class AccessControlledNode implements AutoCloseable {
                                 .toList()));
     }
 
-    /** Replaces a file as one should: another takes its name. */
+    /** Replaces a file atomically, by renaming another file over it. */
     void write(String file, String text) {
         try {
             Path fresh = Files.write(folder.resolve(file + ".new"), text.getBytes(StandardCharsets.UTF_8));
@@ -95,7 +95,7 @@ final class AccessControlledNode implements AutoCloseable {
         return new UserTestClient(control.admit(as(user)));
     }
 
-    /** What is in the table itself, without access control. */
+    /** Returns a client that bypasses access control, and so sees the table as it is. */
     UserTestClient insider() {
         return new UserTestClient(server);
     }

@@ -31,7 +31,7 @@ class AccessRulesTest {
         "my *,  my,     false",
         "# x,   # x,    true"
     })
-    void aRuleIsAboutOneNameOrWithAStarAboutAllThatBeginLikeThis(String names, String name, boolean allowed) {
+    void aRuleMatchesOneNameOrWithAStarAPrefix(String names, String name, boolean allowed) {
         assertThat(rights("ann", "allow ann acquire " + names).may(Permission.ACQUIRE, name))
                 .isEqualTo(allowed);
     }
@@ -46,7 +46,7 @@ class AccessRulesTest {
                 "\u00a0allow ann acquire orders/42\r",
                 "allow @shop acquire orders/42\ngroup shop ann # and nobody else"
             })
-    void aRemarkOrABlankBehindANameIsNotPartOfIt(String text) {
+    void aTrailingCommentOrSpaceIsNotPartOfAName(String text) {
         assertThat(rights("ann", text).may(Permission.ACQUIRE, "orders/42")).isTrue();
         assertThat(rights("carol", "allow carol administer # the cluster").mayAnywhere(Permission.ADMINISTER))
                 .isTrue();
@@ -62,7 +62,7 @@ class AccessRulesTest {
                 "\"orders/42\"",
                 "'orders/42'"
             })
-    void aNameThatCanHardlyBeMeantIsRefusedWithItsLine(String names) {
+    void aSuspiciousNameIsRefusedWithItsLineNumber(String names) {
         assertThatThrownBy(() -> AccessRules.parse("\nallow ann acquire " + names))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("A line must have one name, optionally ending in a star")
@@ -77,7 +77,8 @@ class AccessRulesTest {
         "acquire, true,  true,  true,  false",
         "break,   true,  false, false, true"
     })
-    void aVerbIncludesWhatItNeeds(String verb, boolean inspect, boolean share, boolean acquire, boolean breaking) {
+    void aPermissionIncludesThoseThatItImplies(
+            String verb, boolean inspect, boolean share, boolean acquire, boolean breaking) {
         UserPermissions rights = rights("ann", "allow ann " + verb + " a");
 
         assertThat(rights.may(Permission.INSPECT, "a")).isEqualTo(inspect);
@@ -88,7 +89,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void whoAdministersMayDoNothingWithLocks() {
+    void theAdministerPermissionGrantsNoAccessToLocks() {
         UserPermissions rights = rights("ann", "allow ann administer");
 
         assertThat(rights.mayAnywhere(Permission.ADMINISTER)).isTrue();
@@ -98,7 +99,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void allThatIsAllowedToAUserAndToHisGroupsAddsUp() {
+    void thePermissionsOfAUserAndItsGroupsAreCombined() {
         String text = """
                 # Nobody is allowed anything by this line: allow eve acquire *
 
@@ -119,7 +120,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void aUserWhoIsCalledLikeAGroupIsNotInIt() {
+    void aUserNamedLikeAGroupIsNotAMemberOfIt() {
         assertThat(rights("staff", "group staff ann\nallow @staff acquire *").isNone())
                 .isTrue();
         assertThat(rights("ann", "group staff ann\nallow staff acquire *").isNone())
@@ -127,7 +128,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void nobodyIsAllowedAnythingByNoRules() {
+    void emptyRulesAllowNothing() {
         assertThat(rights("ann", "").isNone()).isTrue();
         assertThat(rights("ann", "group staff ann").isNone()).isTrue();
     }
@@ -152,7 +153,7 @@ class AccessRulesTest {
                 "group @staff ann",
                 "group staff @others"
             })
-    void aRuleThatMakesNoSenseIsRefusedWithItsLine(String rule) {
+    void anInvalidRuleIsRefusedWithItsLineNumber(String rule) {
         assertThatThrownBy(() -> AccessRules.parse("# one\n\n" + rule))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("The access rules cannot be read.")
@@ -160,7 +161,7 @@ class AccessRulesTest {
     }
 
     @Test
-    void whoMayAcquireAllThatHeMayShareIsNotToldApart() {
+    void detectsWhetherAUserMayAcquireAllThatItMayShare() {
         assertThat(rights("ann", "allow ann acquire *\nallow ann share a/*").acquiresAllItShares())
                 .isTrue();
         assertThat(rights("ann", "allow ann acquire a/*\nallow ann share b").acquiresAllItShares())

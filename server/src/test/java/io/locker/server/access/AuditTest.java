@@ -29,7 +29,7 @@ class AuditTest {
     }
 
     @Test
-    void eachLineIsJsonWhateverTheReasonSays() throws IOException {
+    void eachLineIsValidJsonWhateverTheReasonContains() throws IOException {
         String reason = "it \"hangs\"\n{\\ \u00e9\u2028";
         List<String> lines = written(audit ->
                 audit.broke("ann", new Command.BreakHolds(new LockName("a b"), "ann", reason, 7), "done", List.of()));
@@ -42,7 +42,7 @@ class AuditTest {
     }
 
     @Test
-    void aTextThatIsTooLongIsCut() throws IOException {
+    void anOverlongValueIsTruncated() throws IOException {
         String reason = "x".repeat(100_000);
         List<String> lines = written(audit ->
                 audit.broke("ann", new Command.BreakHolds(new LockName("a"), "ann", reason, 7), "done", List.of()));
@@ -51,7 +51,7 @@ class AuditTest {
     }
 
     @Test
-    void whoTriesAgainAndAgainIsCounted() throws IOException {
+    void repeatedDenialsAreCounted() throws IOException {
         List<String> lines = written(
                 audit -> IntStream.range(0, 100_000).forEach(i -> audit.denied("bob", Permission.BREAK, "lock-" + i)));
 
@@ -61,7 +61,7 @@ class AuditTest {
     }
 
     @Test
-    void aFloodOfManyKindsIsBounded() throws IOException {
+    void manyKindsOfDenialProduceABoundedNumberOfLines() throws IOException {
         List<String> lines = written(audit ->
                 IntStream.range(0, 100_000).forEach(i -> audit.denied("user" + i % 50_000, Permission.BREAK, "a")));
 
@@ -80,7 +80,7 @@ class AuditTest {
     }
 
     @Test
-    void aFileThatIsFullBecomesAnOlderOneAndTheOldestGoes() throws IOException {
+    void aFullFileIsRotatedAndTheOldestIsDeleted() throws IOException {
         Path file = folder.resolve("small.log");
         try (AuditFile small = AuditFile.open(file, 100)) {
             IntStream.range(0, 100).forEach(i -> small.add("line " + i + " ".repeat(40)));
@@ -95,7 +95,7 @@ class AuditTest {
     }
 
     @Test
-    void aFileThatCannotBeWrittenIsSaidAtTheStart() {
+    void anUnwritableFileIsReportedAtStartUp() {
         assertThatThrownBy(() -> new Audit(
                         Optional.of(folder.resolve("missing/audit.log")),
                         TimeSource.system(),

@@ -14,7 +14,7 @@ class AuthenticationTokensTest {
     private static final Principal ANN = new Principal("ann");
 
     @Test
-    void aTokenIsKnownByItsHashAlone() {
+    void aTokenIsRecognizedByItsHash() {
         String token = AuthenticationTokens.random();
         String line = AuthenticationTokens.line(ANN, token);
 
@@ -26,7 +26,7 @@ class AuthenticationTokensTest {
     }
 
     @Test
-    void noTwoTokensAreAlike() {
+    void generatedTokensAreUnique() {
         Set<String> tokens = new HashSet<>();
         IntStream.range(0, 1_000).forEach(i -> tokens.add(AuthenticationTokens.random()));
 
@@ -34,7 +34,7 @@ class AuthenticationTokensTest {
     }
 
     @Test
-    void whatIsShortEnoughToBeGuessedIsNoTokenWhateverTheFileSays() {
+    void aShortTokenIsRejectedEvenIfTheFileListsIt() {
         assertThatThrownBy(() -> AuthenticationTokens.line(ANN, "secret")).isInstanceOf(IllegalArgumentException.class);
 
         String hashOfSecret = "2bb80d537b1da3e38bd30361aa855686bde0eacd7162fef6a25fe97bf527a25b";
@@ -44,7 +44,7 @@ class AuthenticationTokensTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ann", "ann: secret-of-ann", "ann: sha256:abc", "a!n: sha256:00", "ann sha256:00"})
-    void aLineThatIsNoHashIsRefusedAndNotShown(String line) {
+    void aLineWithoutAHashIsRefusedAndNotPrinted(String line) {
         assertThatThrownBy(() -> AuthenticationTokens.parse("# tokens\n" + line))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("line=2")

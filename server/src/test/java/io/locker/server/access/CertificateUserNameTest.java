@@ -33,7 +33,7 @@ class CertificateUserNameTest {
     }
 
     @Test
-    void withoutACommonNameTheOnlyOtherNameIsTheUser() {
+    void withoutACommonNameTheOnlyAlternativeNameIsTheUser() {
         assertThat(user("O=example", more -> more.addSanUriName(URI.create("spiffe://example.org/web"))))
                 .isEqualTo("spiffe://example.org/web");
         assertThat(user(
@@ -43,7 +43,7 @@ class CertificateUserNameTest {
     }
 
     @Test
-    void aCertificateThatCouldMeanTwoUsersMeansNobody() {
+    void anAmbiguousCertificateIdentifiesNoUser() {
         assertThatThrownBy(() -> user("CN=ann,CN=bob", more -> more)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> user("CN=ann+CN=bob", more -> more)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(
@@ -53,7 +53,7 @@ class CertificateUserNameTest {
     }
 
     @Test
-    void aNameThatIsNoUserIsRefused() {
+    void anInvalidUserNameIsRefused() {
         assertThatThrownBy(() -> user("CN=ann!s1", more -> more)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> user("CN=two words", more -> more)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> user("CN=\u0430nn", more -> more)).isInstanceOf(IllegalArgumentException.class);

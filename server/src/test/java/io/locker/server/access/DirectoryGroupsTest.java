@@ -31,12 +31,12 @@ class DirectoryGroupsTest {
 
     private static UserTestClient admitted(AccessControlledNode node, String user) {
         UserTestClient client = node.guest(user);
-        assertThat(client.look("a/1")).isInstanceOf(ServiceMessage.LockInspected.class);
+        assertThat(client.inspect("a/1")).isInstanceOf(ServiceMessage.LockInspected.class);
         return client;
     }
 
     @Test
-    void whoLeavesAGroupInNisIsCutOff() {
+    void aUserRemovedFromAGroupInNisIsDisconnected() {
         try (TestServer nis = TestServers.own(NisLaunchConfig.master(List.of(), List.of("writers:x:50:dave,ann")));
                 AccessControlledNode node = new AccessControlledNode(
                         folder,
@@ -69,7 +69,7 @@ class DirectoryGroupsTest {
             node.write(
                     "rules", "directory " + ldap.url() + "/dc=test?refreshSeconds=1&maxAgeSeconds=10 writers" + ALLOW);
             Await.until("bob is cut off", bob::isEnded);
-            assertThat(ann.look("a/1")).isInstanceOf(ServiceMessage.LockInspected.class);
+            assertThat(ann.inspect("a/1")).isInstanceOf(ServiceMessage.LockInspected.class);
 
             ldap.freeze();
             Await.until("ann is cut off", ann::isEnded);
@@ -91,15 +91,15 @@ class DirectoryGroupsTest {
             nis://localhost/d?refreshSeconds=0 g       | between 1 and 9999999 seconds
             nis://localhost/d?maxAgeSeconds=30 g       | shorter than the maximum age
             """)
-    void aDirectoryThatCannotWorkIsRefusedByItsLine(String rest, String why) {
+    void anInvalidDirectoryIsRefusedWithItsLineNumber(String directive, String why) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> AccessRules.parse("\ndirectory " + rest))
+                .isThrownBy(() -> AccessRules.parse("\ndirectory " + directive))
                 .withMessageContainingAll(why, "line=2");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"ldaps://192.0.2.1/dc=a", "ldap://192.0.2.1/dc=a?ca=f", "nis://192.0.2.1/d?insecure=true"})
-    void aDirectoryElsewhereNeedsTlsOrConsent(String address) {
+    void aRemoteDirectoryNeedsTlsOrAnExplicitOptOut(String address) {
         assertThat(AccessRules.parse("directory " + address + " writers # remark" + ALLOW)
                         .directories())
                 .singleElement()

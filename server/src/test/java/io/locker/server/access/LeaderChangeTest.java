@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** To whom a session belongs is known to every node. */
+/** Tests that every node knows the owner of a session. */
 class LeaderChangeTest {
     @TempDir
     private Path folder;
@@ -74,7 +74,7 @@ class LeaderChangeTest {
     }
 
     @Test
-    void aSessionBelongsToItsUserAlsoAtTheNextLeader() throws IOException {
+    void aSessionKeepsItsOwnerAfterALeaderChange() throws IOException {
         start();
         int first = leader();
         UserTestClient ann = new UserTestClient(controls.get(first).admit(AccessControlledNode.as("ann")));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rules and tokens that are replaced under a server that runs. */
+/** Tests replacing the rules and tokens while the server runs. */
 class ReplacedFilesTest {
     @TempDir
     private Path folder;
@@ -35,18 +35,18 @@ class ReplacedFilesTest {
     }
 
     private boolean maySee(String lock) {
-        return ann.look(lock) instanceof ServiceMessage.LockInspected;
+        return ann.inspect(lock) instanceof ServiceMessage.LockInspected;
     }
 
     @Test
-    void whatIsAllowedNowIsDoneOnLinesThatAreOpen() {
+    void aNewPermissionAppliesToOpenConnections() {
         server.write("rules", "allow ann acquire a/*\nallow ann inspect b/*\n");
 
         Await.until("the rules are read", () -> maySee("b/1"));
     }
 
     @Test
-    void whatIsAllowedNoMoreIsDenied() {
+    void aRevokedPermissionIsDenied() {
         server.write("rules", "allow ann acquire b/*\n");
 
         Await.until("the rules are read", () -> !maySee("a/1"));
@@ -54,7 +54,7 @@ class ReplacedFilesTest {
     }
 
     @Test
-    void whatCannotBeReadLeavesTheRulesAsTheyWere() {
+    void anUnreadableFileLeavesTheRulesUnchanged() {
         server.write("rules", "allow ann acquire b/*\nallow ann eat c/*\n");
 
         Await.always(Duration.ofMillis(300), "the old rules hold", () -> maySee("a/1") && !maySee("b/1"));
@@ -64,7 +64,7 @@ class ReplacedFilesTest {
     }
 
     @Test
-    void aUserWhomNoRuleNamesAnyMoreIsTurnedAway() {
+    void aUserRemovedFromAllRulesIsDisconnected() {
         server.write("rules", "allow bob acquire a/*\n");
 
         Await.until("the line has ended", ann::isEnded);
@@ -73,7 +73,7 @@ class ReplacedFilesTest {
     }
 
     @Test
-    void aUserWhoseTokenIsTakenAwayIsTurnedAway() {
+    void aUserWhoseTokenIsRevokedIsDisconnected() {
         server.tokens("bob");
 
         Await.until("the line has ended", ann::isEnded);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Bob knows all that can be known about Ann's session, may use the same locks, and gets nowhere with it. */
+/** Tests that Bob cannot use Ann's session, even though he knows its id and may use the same locks. */
 class StolenSessionTest {
     private static final String RULES = """
             allow ann acquire *
@@ -64,13 +64,13 @@ class StolenSessionTest {
     class UnderTheIdThatAnnUses {
 
         @Test
-        void bobCannotResumeIt() {
+        void bobCannotResumeAnnsSession() {
             assertThat(bob.resume("s1").alive()).isFalse();
             annHoldsIt();
         }
 
         @Test
-        void bobWhoOpensItHasAnotherOne() {
+        void bobGetsASeparateSessionIfHeOpensTheSameId() {
             assertThat(bob.open("s1")).isEqualTo(Reply.DONE);
 
             assertThat(bob.resume("s1").standings()).isEmpty();
@@ -81,18 +81,18 @@ class StolenSessionTest {
         }
 
         @Test
-        void bobCannotCloseIt() {
+        void bobCannotCloseAnnsSession() {
             assertThat(bob.execute(new Command.CloseSession("s1"))).isEqualTo(Reply.UNKNOWN);
             annHoldsIt();
         }
 
         @Test
-        void bobCannotKeepItAlive() {
+        void bobCannotKeepAnnsSessionAlive() {
             assertThat(bob.execute(new Command.Heartbeat("s1"))).isEqualTo(Reply.UNKNOWN);
         }
 
         @Test
-        void bobCannotReleaseWithdrawOrLetGoWhatItHolds() {
+        void bobCannotReleaseOrWithdrawAnnsClaims() {
             ClaimId claim = new ClaimId("s1", 1);
             LockName orders = new LockName("orders");
 
@@ -110,19 +110,19 @@ class StolenSessionTest {
     class UnderTheIdThatOthersSee {
 
         @Test
-        void theIdNamesTheUserWhoHolds() {
+        void theVisibleSessionIdNamesItsOwner() {
             assertThat(bob.document("orders")).contains("hold ann!s1/1 exclusive");
         }
 
         @Test
-        void bobCannotResumeIt() {
+        void bobCannotResumeAnnsSession() {
             assertThat(UserTestClient.denied(bob.call(id -> new ServiceCall.ResumeSession(id, "ann!s1"))))
                     .contains("user=bob");
             annHoldsIt();
         }
 
         @Test
-        void bobCanDoNothingInItsName() {
+        void bobCannotSendCommandsForAnnsSession() {
             ClaimId claim = new ClaimId("ann!s1", 1);
             bob.open("s2");
 
@@ -139,7 +139,7 @@ class StolenSessionTest {
         }
 
         @Test
-        void anAdministratorEndsItAndThatIsPutOnRecord() {
+        void anAdministratorCanEndTheSessionAndIsAudited() {
             UserTestClient carol = server.guest("carol");
 
             assertThat(carol.execute(new Command.CloseSession("ann!s1"))).isEqualTo(Reply.DONE);
@@ -150,14 +150,14 @@ class StolenSessionTest {
         }
 
         @Test
-        void whoMayNotAdministerDoesNotEndIt() {
+        void aNonAdministratorCannotEndTheSession() {
             assertThat(bob.denied(new Command.CloseSession("ann!s1"))).contains("verb=administer");
             annHoldsIt();
         }
     }
 
     @Test
-    void aNameCannotBeMadeToLookLikeThatOfAnotherUser() {
+    void aSessionIdCannotImitateAnotherUsersPrefix() {
         assertThatThrownBy(() -> new Principal("ann!s1")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Principal("\u0430nn")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> new Principal("")).isInstanceOf(IllegalArgumentException.class);
@@ -166,7 +166,7 @@ class StolenSessionTest {
     }
 
     @Test
-    void theUserHearsOfHisOwnSessionsUnderTheirOwnIds() {
+    void aUserSeesItsOwnSessionsWithoutThePrefix() {
         bob.open("s1");
         assertThat(bob.execute(bob.acquire("s1", 1, "orders"))).isInstanceOf(Reply.Queued.class);
         Await.until(
@@ -182,7 +182,7 @@ class StolenSessionTest {
     }
 
     @Test
-    void aSessionIdThatIsTooLongBehindTheUsersNameIsRefused() {
+    void aSessionIdThatIsTooLongWithThePrefixIsRefused() {
         int longest = ClaimId.MAX_SESSION - "ann!".length();
 
         assertThat(ann.open("x".repeat(longest))).isEqualTo(Reply.DONE);
@@ -192,13 +192,13 @@ class StolenSessionTest {
     }
 
     @Test
-    void whatAnActorOfOneUserHoldsIsNotWaitedForAsIfItWereAnothers() {
+    void actorsOfDifferentUsersWithTheSameNameAreDistinct() {
         ClaimOrigin thread = new ClaimOrigin("web-1", "", "thread-7");
         ann.execute(ann.acquire("s1", new Claim(new ClaimId("s1", 2), Demand.exclusive(), thread, "", List.of()), "a"));
         bob.open("s1");
         bob.execute(bob.acquire("s1", new Claim(new ClaimId("s1", 1), Demand.exclusive(), thread, "", List.of()), "b"));
 
-        // If both were the same actor, this would be a circle of one who waits for himself.
+        // If both were the same actor, it would be waiting for itself, which is a deadlock.
         Reply waits = ann.execute(
                 ann.acquire("s1", new Claim(new ClaimId("s1", 3), Demand.exclusive(), thread, "", List.of()), "b"));
 
@@ -208,7 +208,7 @@ class StolenSessionTest {
     }
 
     @Test
-    void aHolderDoesTheWorkOfOthersWhoWait() {
+    void aHolderPerformsTheMergedWorkOfOtherUsers() {
         bob.open("s9");
         Claim work = new Claim(new ClaimId("s9", 1), Demand.exclusive(), ClaimOrigin.NONE, "add 3", List.of());
         bob.execute(bob.acquire("s9", work, "orders"));
@@ -224,7 +224,7 @@ class StolenSessionTest {
     }
 
     @Test
-    void theDocumentsThatUsersSeeCanBeRead() {
+    void theLockDocumentsShownToUsersCanBeParsed() {
         bob.open("s9");
         bob.execute(bob.acquire("s9", 1, "orders"));
 

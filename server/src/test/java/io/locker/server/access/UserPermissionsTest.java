@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What users may do on a real node. */
+/** Tests the permissions of users on a real node. */
 class UserPermissionsTest {
     private static final String RULES = """
             group staff ann
@@ -66,10 +66,10 @@ class UserPermissionsTest {
     }
 
     @Test
-    void aUserHearsOfAReleaseThatIsAcceptedAheadOfTheLog() {
+    void aUserIsNotifiedOfADeferredRelease() {
         AtomicLong claims = new AtomicLong();
 
-        // A node that was slow in one cycle asks its log first.
+        // After a slow cycle, the node appends the release instead of deferring it.
         Await.until("a release is accepted", () -> {
             long claim = claims.incrementAndGet();
             granted(bob.execute(bob.acquire("s", claim, "jobs/1")));
@@ -83,10 +83,10 @@ class UserPermissionsTest {
     }
 
     @Nested
-    class LettingIn {
+    class Authentication {
 
         @Test
-        void nobodyComesInWithoutShowingWhoHeIs() {
+        void aClientWithoutCredentialsIsRefused() {
             Credentials nothing = new Credentials("10.9.9.9", null, null);
 
             assertThatThrownBy(() -> server.control().admit(nothing)).isInstanceOf(NotAuthenticatedException.class);
@@ -94,7 +94,7 @@ class UserPermissionsTest {
         }
 
         @Test
-        void aTokenThatNobodyKnowsIsNotShownToAnybody() {
+        void anUnknownTokenIsRefusedAndNeverPrinted() {
             String wrong = AccessControlledNode.token("ann") + "x";
             Credentials unknown = new Credentials("10.9.9.9", "Bearer " + wrong, null);
 
@@ -107,12 +107,12 @@ class UserPermissionsTest {
         }
 
         @Test
-        void aUserWhomNoRuleNamesIsNotLetIn() {
+        void aUserWithoutAnyRuleIsRefused() {
             assertThatThrownBy(() -> server.guest("zed")).isInstanceOf(NotPermittedException.class);
         }
 
         @Test
-        void onlyWhoMayHoldSomethingOpensASession() {
+        void onlyAUserWhoMayHoldALockCanOpenASession() {
             UserTestClient ivy = server.guest("ivy");
 
             assertThat(ivy.denied(new Command.OpenSession("s", "ivy", 1_000_000)))
@@ -124,7 +124,7 @@ class UserPermissionsTest {
     class Holding {
 
         @Test
-        void whatIsAllowedIsDone() {
+        void anAllowedCommandIsExecuted() {
             granted(bob.execute(bob.acquire("s", 1, "jobs/1")));
             granted(bob.execute(bob.acquire("s", 2, "jobs/2", UserTestClient.shared())));
             granted(bob.execute(bob.acquire("s", 3, "jobs/3", Demand.permits(2, 4))));
@@ -132,7 +132,7 @@ class UserPermissionsTest {
         }
 
         @Test
-        void whatIsNotAllowedIsNotDone() {
+        void aDeniedCommandIsNotExecuted() {
             assertThat(bob.denied(bob.acquire("s", 1, "orders/1")))
                     .isEqualTo(
                             "The user does not have the required permission. user=bob verb=acquire lock=\"orders/1\"");
@@ -141,14 +141,14 @@ class UserPermissionsTest {
         }
 
         @Test
-        void whoMayShareTakesNeitherOtherModesNorPermits() {
+        void theSharePermissionAllowsNoOtherModesOrPermits() {
             bob.denied(bob.acquire("s", 1, "config/a"));
             bob.denied(bob.acquire("s", 2, "config/a", Demand.of(LockMode.UPDATE)));
             bob.denied(bob.acquire("s", 3, "config/a", Demand.permits(1, 1)));
         }
 
         @Test
-        void aSharedHoldDoesNotBecomeMore() {
+        void aSharedHoldCannotBeUpgraded() {
             granted(bob.execute(bob.acquire("s", 1, "config/a", UserTestClient.shared())));
 
             Command.Convert more = new Command.Convert(bob.request("s"), new ClaimId("s", 1), LockMode.EXCLUSIVE, true);
@@ -156,7 +156,7 @@ class UserPermissionsTest {
         }
 
         @Test
-        void whoMayShareAttachesNothingAndDoesNoWorkOfOthers() {
+        void theSharePermissionAllowsNoValuesOrMergedWork() {
             UserTestClient eve = server.guest("eve");
             eve.open("s");
             granted(eve.execute(eve.acquire("s", 1, "config/a", UserTestClient.shared())));
@@ -171,7 +171,7 @@ class UserPermissionsTest {
         }
 
         @Test
-        void severalLocksNeedTheRightToEachOfThem() {
+        void aMultiLockClaimNeedsPermissionForEachLock() {
             granted(bob.execute(bob.together("s", 1, "jobs/1", "jobs/2")));
 
             assertThat(bob.denied(bob.together("s", 2, "jobs/3", "orders/1"))).contains("orders/1");
@@ -181,7 +181,7 @@ class UserPermissionsTest {
         }
 
         @Test
-        void aNameThatBeginsAlmostAlikeIsAnother() {
+        void aLookalikeNameDoesNotMatchARule() {
             bob.denied(bob.acquire("s", 1, "jobs"));
             bob.denied(bob.acquire("s", 2, "JOBS/1"));
             bob.denied(bob.acquire("s", 3, "/jobs/1"));
@@ -195,7 +195,7 @@ class UserPermissionsTest {
     class Breaking {
 
         @Test
-        void whoMayNotBreaksNothing() {
+        void breakingALockNeedsPermission() {
             granted(ann.execute(ann.acquire("s", 1, "jobs/1")));
 
             assertThat(bob.denied(new Command.BreakHolds(new LockName("jobs/1"), "ann", "mine", 0)))
@@ -204,7 +204,7 @@ class UserPermissionsTest {
         }
 
         @Test
-        void whoBreaksIsWhoHeProvedToBeWhateverHeSays() {
+        void aBreakNamesTheAuthenticatedUserNotTheClaimedOne() {
             granted(bob.execute(bob.acquire("s", 1, "jobs/1")));
             Command.BreakHolds breaking = new Command.BreakHolds(new LockName("jobs/1"), "root", "it \"hangs\"", 0);
 
@@ -220,7 +220,7 @@ class UserPermissionsTest {
         }
 
         @Test
-        void thatThereWasNothingToBreakIsPutOnRecord() {
+        void aBreakOfAFreeLockIsAudited() {
             assertThat(ann.execute(new Command.BreakHolds(new LockName("idle"), "ann", "why not", 0)))
                     .isEqualTo(Reply.UNKNOWN);
 
@@ -252,7 +252,7 @@ class UserPermissionsTest {
         }
 
         @Test
-        void aListIsCutOffWhereItShouldBeAndGoesOnFromThere() {
+        void aFilteredListIsPagedCorrectly() {
             assertThat(bob.list("", "", 2)).containsExactly("config/a", "config/ab");
             assertThat(bob.list("", "config/ab", 2)).containsExactly("config/b", "jobs/1");
             assertThat(bob.list("", "jobs/1", 2)).containsExactly("jobs/2", "single");
@@ -260,16 +260,16 @@ class UserPermissionsTest {
         }
 
         @Test
-        void aLockIsShownOnlyToWhoMaySeeIt() {
+        void inspectingALockNeedsPermission() {
             UserTestClient ivy = server.guest("ivy");
 
             assertThat(ivy.document("config/a")).contains("hold ann!s/1");
-            assertThat(UserTestClient.denied(ivy.look("config/ab"))).contains("verb=inspect lock=\"config/ab\"");
-            assertThat(UserTestClient.denied(ivy.look("nowhere"))).contains("verb=inspect");
+            assertThat(UserTestClient.denied(ivy.inspect("config/ab"))).contains("verb=inspect lock=\"config/ab\"");
+            assertThat(UserTestClient.denied(ivy.inspect("nowhere"))).contains("verb=inspect");
         }
 
         @Test
-        void withWhichLocksAnotherIsHeldTogetherIsNotSaidOfHiddenOnes() {
+        void aMultiLockClaimHidesLocksThatTheUserMayNotSee() {
             granted(ann.execute(ann.together("s", 20, "jobs/8", "jobs/9", "orders/9")));
 
             assertThat(bob.document("jobs/8")).contains("with=jobs/9").doesNotContain("orders/9");
@@ -277,9 +277,9 @@ class UserPermissionsTest {
         }
 
         @Test
-        void rulesOfTooManyKindsAreNotListedAtOnce() {
+        void aListingThatSpansTooManyRulesIsRefused() {
             StringBuilder rules = new StringBuilder();
-            IntStream.rangeClosed(0, FilteredNameListing.MOST_QUESTIONS)
+            IntStream.rangeClosed(0, FilteredNameListing.MAX_REQUESTS)
                     .forEach(i -> rules.append("allow ivy inspect x").append(i).append("y*\n"));
             server.write("rules", rules + "allow ann acquire *\n");
             UserTestClient ivy = awaited("x3y");
@@ -296,13 +296,13 @@ class UserPermissionsTest {
 
         private UserTestClient awaited(String name) {
             UserTestClient ivy = server.guest("ivy");
-            Await.until("the rules are read", () -> ivy.look(name) instanceof ServiceMessage.LockInspected);
+            Await.until("the rules are read", () -> ivy.inspect(name) instanceof ServiceMessage.LockInspected);
             return ivy;
         }
     }
 
     @Test
-    void aCircleShowsNoLockThatTheUserMayNotSee() {
+    void aDeadlockReportHidesLocksThatTheUserMayNotSee() {
         ClaimOrigin left = new ClaimOrigin("", "", "left");
         ClaimOrigin right = new ClaimOrigin("", "", "right");
         bob.execute(bob.acquire("s", claim(1, left), "jobs/1"));
@@ -333,7 +333,7 @@ class UserPermissionsTest {
     }
 
     @Test
-    void callsThatPassAndCallsThatDoNotAreEachAnsweredOnce() {
+    void allowedAndDeniedCallsEachGetOneResponse() {
         long first = bob.begin(List.of(
                 id -> new ServiceCall.ExecuteCommand(id, bob.acquire("s", 1, "jobs/1")),
                 id -> new ServiceCall.ExecuteCommand(id, bob.acquire("s", 2, "orders/1")),

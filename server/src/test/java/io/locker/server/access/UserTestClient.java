@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A line of somebody who was let in, with one call after the other. */
+/** A connection of an authenticated user, which makes one call at a time. */
 final class UserTestClient implements MessageSink, AutoCloseable {
     private static final long LEASE = 30_000_000;
 
@@ -47,16 +47,16 @@ final class UserTestClient implements MessageSink, AutoCloseable {
     }
 
     @Override
-    public void deliver(List<ServiceMessage> words) {
+    public void deliver(List<ServiceMessage> messages) {
         if (speakers.incrementAndGet() != 1) {
             throw new IllegalStateException("Two threads speak at once.");
         }
-        for (ServiceMessage word : words) {
-            if (word instanceof ServiceMessage.Response answer && answers.put(answer.id(), answer) != null) {
+        for (ServiceMessage message : messages) {
+            if (message instanceof ServiceMessage.Response answer && answers.put(answer.id(), answer) != null) {
                 throw new IllegalStateException("Answered twice. id=" + answer.id());
-            } else if (word instanceof ServiceMessage.SessionEvent happened) {
+            } else if (message instanceof ServiceMessage.SessionEvent happened) {
                 events.add(happened.event());
-            } else if (word instanceof ServiceMessage.ReleaseAccepted) {
+            } else if (message instanceof ServiceMessage.ReleaseAccepted) {
                 acceptedReleases.incrementAndGet();
             }
         }
@@ -141,12 +141,12 @@ final class UserTestClient implements MessageSink, AutoCloseable {
         return (ServiceMessage.SessionResumed) call(id -> new ServiceCall.ResumeSession(id, session));
     }
 
-    ServiceMessage.Response look(String lock) {
+    ServiceMessage.Response inspect(String lock) {
         return call(id -> new ServiceCall.InspectLock(id, new LockName(lock)));
     }
 
     String document(String lock) {
-        return ((ServiceMessage.LockInspected) look(lock)).document();
+        return ((ServiceMessage.LockInspected) inspect(lock)).document();
     }
 
     List<String> list(String prefix, String after, int limit) {

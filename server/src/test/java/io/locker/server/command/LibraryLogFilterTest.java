@@ -26,7 +26,7 @@ final class LibraryLogFilterTest {
     }
 
     @Test
-    void attemptsToReachANodeThatIsDownAreLeftOut() {
+    void attemptsToReachANodeThatIsDownAreNotLogged() {
         assertThat(filter.isLoggable(severe(TRANSPORT, "failed", new ConnectException())))
                 .isFalse();
         assertThat(filter.isLoggable(severe(RAFT, "Fail to connect b:7422", null)))
@@ -52,7 +52,7 @@ final class LibraryLogFilterTest {
     }
 
     @Test
-    void onlyTheRepeatsOfLibrariesAreHeldBackAndCounted() {
+    void onlyRepeatedLibraryMessagesAreSuppressedAndCounted() {
         for (int i = 0; i < 4; i++) {
             assertThat(filter.isLoggable(severe(RAFT, "busy " + i, null))).isEqualTo(i == 0);
             assertThat(filter.isLoggable(severe("io.locker.audit", "denied", null)))

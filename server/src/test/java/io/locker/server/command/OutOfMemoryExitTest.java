@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What becomes of a process whose memory is used up, whoever finds out. */
+/** Tests that a process exits when it runs out of memory, whichever thread gets the error. */
 @Timeout(120)
 final class OutOfMemoryExitTest {
 
-    /** How a thread is refused memory, and what becomes of that. */
+    /** The ways in which a thread gets and handles an OutOfMemoryError. */
     enum Refused {
         AND_DIES {
             @Override
@@ -55,24 +55,24 @@ final class OutOfMemoryExitTest {
         }
     }
 
-    /** A process with threads that would keep it for ever. */
+    /** A process with threads that would keep it alive forever. */
     static final class Program {
-        /** Of a thread that was refused memory and has given nothing back. */
+        /** The memory that a thread keeps after its allocation has failed. */
         private static final List<byte[]> KEPT = new ArrayList<>();
 
         private Program() {}
 
-        /** Uses the memory up in the way that is named. */
-        public static void main(String[] words) throws InterruptedException {
+        /** Exhausts the memory in the way that the argument names. */
+        public static void main(String[] args) throws InterruptedException {
             ConsoleLogFormatter.begin(false);
-            Refused.valueOf(words[0]).happen();
+            Refused.valueOf(args[0]).happen();
             new CountDownLatch(1).await();
         }
     }
 
     @ParameterizedTest
     @EnumSource
-    void theProcessEndsAtOnceAndSaysWhy(Refused refused) throws Exception {
+    void theProcessExitsImmediatelyAndReportsWhy(Refused refused) throws Exception {
         TestProcess.Result result = TestProcess.java(List.of("-Xmx32m"), Program.class, refused.name())
                 .run();
 
@@ -81,7 +81,7 @@ final class OutOfMemoryExitTest {
     }
 
     @Test
-    void aNodeThatHangsDoesNotKeepAProcessThatIsToldToEnd() {
+    void aHangingNodeDoesNotPreventTheProcessFromExiting() {
         CountDownLatch never = new CountDownLatch(1);
 
         ServerMain.stop(

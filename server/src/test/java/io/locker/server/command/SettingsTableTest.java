@@ -7,14 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The documents say of the settings what the program says. {@code -Ddocs.update} writes it there. */
+/** Tests that the documented settings match the program's. {@code -Ddocs.update} updates the documentation. */
 final class SettingsTableTest {
     private static final Path PAGE = Path.of("..", "docs", "server.md");
     private static final String BEGIN = "<!-- settings -->\n";
     private static final String END = "<!-- end of settings -->\n";
 
     @Test
-    void theTableOfThePageIsThatOfTheProgram() throws IOException {
+    void theDocumentedTableMatchesTheProgram() throws IOException {
         String page = Files.readString(PAGE);
         int begin = page.indexOf(BEGIN) + BEGIN.length();
         int end = page.indexOf(END);
@@ -28,7 +28,7 @@ final class SettingsTableTest {
     }
 
     @Test
-    void theProgramTellsOfEverySetting() {
+    void theHelpListsEverySetting() {
         for (Setting setting : Setting.values()) {
             assertThat(SettingsHelp.text()).contains("--" + setting.key() + " ").contains(setting.variable());
         }

@@ -18,12 +18,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SettingsTest {
     private static final Map<String, String> HOME = Map.of("HOME", "/home/me");
 
-    private static ServerConfig config(Map<String, String> environment, String... words) {
-        return new ServerConfigReader(Settings.read(List.of(words), environment), environment).config();
+    private static ServerConfig config(Map<String, String> environment, String... args) {
+        return new ServerConfigReader(Settings.read(List.of(args), environment), environment).config();
     }
 
     @Test
-    void nothingSetIsOneNodeOnTheLoopback() {
+    void theDefaultIsOneNodeOnTheLoopback() {
         ServerConfig config = config(HOME);
 
         NodeAddress self = new NodeAddress("127.0.0.1", 7422, 7420, 7421);
@@ -35,7 +35,7 @@ final class SettingsTest {
     }
 
     @Test
-    void aSwitchTakesItsValueAsTheNextWordToo() {
+    void aFlagAlsoTakesItsValueAsTheNextArgument() {
         Settings settings = Settings.read(List.of("--warm-up", "false", "--join", "--insecure"), HOME);
 
         assertThat(settings.isOn(Setting.WARM_UP)).isFalse();
@@ -44,14 +44,14 @@ final class SettingsTest {
     }
 
     @Test
-    void theDirectoryOfStatesIsRespected() {
+    void xdgStateHomeIsRespected() {
         assertThat(config(Map.of("HOME", "/home/me", "XDG_STATE_HOME", "/states"))
                         .data())
                 .isEqualTo(Path.of("/states/locker/server"));
     }
 
     @Test
-    void theCommandLineGoesBeforeTheEnvironmentBeforeTheFile(@TempDir Path root) throws IOException {
+    void argumentsOverrideTheEnvironmentWhichOverridesTheFile(@TempDir Path root) throws IOException {
         Path file = Files.writeString(root.resolve("locker.conf"), "grpc-port=1\nhttp-port=2\npeer-port = 3\n");
         Map<String, String> environment =
                 Map.of("LOCKER_SERVER_GRPC_PORT", "11", "LOCKER_SERVER_HTTP_PORT", "12", "HOME", "/h");
@@ -73,7 +73,7 @@ final class SettingsTest {
     }
 
     @Test
-    void whoJoinsNeedNotBeAmongTheNodes() {
+    void aJoiningNodeNeedNotBeInTheNodeList() {
         ServerConfig config = config(HOME, "--host", "d", "--nodes", "a,b,c", "--join");
 
         assertThat(config.cluster().founded()).isFalse();
@@ -98,8 +98,8 @@ final class SettingsTest {
                 "--config /nowhere/x|The configuration file cannot be read. file=/nowhere/x",
                 "--election-timeout-ms 1|The value must be a duration from 100 ms to 1 min.",
             })
-    void whatMakesNoSenseIsToldInOneSentence(String words, String told) {
-        assertThatThrownBy(() -> config(HOME, words.split(" ")))
+    void anInvalidSettingIsReportedInOneSentence(String args, String told) {
+        assertThatThrownBy(() -> config(HOME, args.split(" ")))
                 .isInstanceOf(SettingException.class)
                 .message()
                 .contains(told)
@@ -107,7 +107,7 @@ final class SettingsTest {
     }
 
     @Test
-    void aPathThatCannotBeIsRefused(@TempDir Path root) throws IOException {
+    void anInvalidPathIsRefused(@TempDir Path root) throws IOException {
         Path file = Files.writeString(root.resolve("locker.conf"), "data=/var/\\u0000\n");
 
         assertThatThrownBy(() -> config(HOME, "--config", file.toString()))
@@ -117,7 +117,7 @@ final class SettingsTest {
     }
 
     @Test
-    void aSettingThatNobodyKnowsIsRefusedInAFileToo(@TempDir Path root) throws IOException {
+    void anUnknownSettingIsRefusedInAFileToo(@TempDir Path root) throws IOException {
         Path file = Files.writeString(root.resolve("locker.conf"), "grcp-port=1\n");
 
         assertThatThrownBy(() -> config(HOME, "--config", file.toString()))

@@ -16,15 +16,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people write into settings, and what they mean. */
+/** Tests the parsing of settings that are written as in a shell. */
 final class ShellValueParserTest {
     private static final Map<String, String> HOME = Map.of("HOME", "/home/me", "DISK", "/disk");
 
     @TempDir
     Path root;
 
-    private Path data(Map<String, String> environment, String... words) {
-        return new ServerConfigReader(Settings.read(List.of(words), environment), environment)
+    private Path data(Map<String, String> environment, String... args) {
+        return new ServerConfigReader(Settings.read(List.of(args), environment), environment)
                 .config()
                 .data();
     }
@@ -57,7 +57,7 @@ final class ShellValueParserTest {
                 "'/srv/$DISK'|/srv/$DISK",
                 "/srv/C$/locks|/srv/C$/locks",
             })
-    void isMeantLikeInAShellWhereverItStands(String written, String meant) throws IOException {
+    void aValueIsParsedAsInAShellInEverySource(String written, String meant) throws IOException {
         Map<String, String> environment = new HashMap<>(HOME);
         environment.put("LOCKER_SERVER_DATA", written + "\r");
 
@@ -90,7 +90,7 @@ final class ShellValueParserTest {
                 "\"\"|The value is empty; specify a value or omit the setting.",
                 "# /srv/locks|The value is empty; specify a value or omit the setting.",
             })
-    void whatCannotBeMeantIsRefusedWithItsLineAndTheCause(String written, String why) {
+    void anInvalidValueIsRefusedWithItsLineAndTheCause(String written, String why) {
         assertThatThrownBy(() -> inFile("# where it is\n\ndata = " + written + "\n"))
                 .isInstanceOf(SettingException.class)
                 .hasMessageStartingWith("The setting is invalid. setting=data value=" + written)
@@ -102,7 +102,7 @@ final class ShellValueParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"data", "nodes", "access-rules", "tls-cert", "audit-file", "cluster"})
-    void aVariableThatWasNotSetIsNotTakenForNoSetting(String key) {
+    void anEmptyArgumentIsRefusedInsteadOfIgnored(String key) {
         assertThatThrownBy(() -> {
                     Settings settings = Settings.read(List.of("--" + key, ""), HOME);
                     new ServerConfigReader(settings, HOME).config();
@@ -114,14 +114,14 @@ final class ShellValueParserTest {
     }
 
     @Test
-    void anEmptyVariableOfTheEnvironmentSaysThatThereIsNothing() {
+    void anEmptyEnvironmentVariableCountsAsUnset() {
         Settings settings = Settings.read(List.of(), Map.of("LOCKER_SERVER_TLS_CERT", ""));
 
         assertThat(settings.path(Setting.TLS_CERT)).isEmpty();
     }
 
     @Test
-    void everyOtherPathIsReadLikeThatOfTheData() {
+    void allPathsAreParsedLikeTheDataDirectory() {
         Settings settings = Settings.read(
                 List.of("--access-rules", "~/rules # who", "--access-tokens='/t'", "--audit-file", "\"$DISK/audit\""),
                 HOME);
@@ -134,14 +134,14 @@ final class ShellValueParserTest {
     }
 
     @Test
-    void aFileOfAnotherEditorIsReadAsItIsMeant() throws IOException {
+    void aFileSavedByAnotherEditorIsParsedCorrectly() throws IOException {
         assertThat(inFile("\ufeffdata = /srv/locks\r\n\u00a0http-port\u00a0= 8 # eight\r\n"))
                 .isEqualTo(Path.of("/srv/locks"));
         assertThat(data(Map.of("HOME", root.toString()), "--config", "~/conf")).isEqualTo(Path.of("/srv/locks"));
     }
 
     @Test
-    void aSettingMayGoOnInTheNextLine() throws IOException {
+    void aSettingMayContinueOnTheNextLine() throws IOException {
         Path file = Files.writeString(root.resolve("conf"), "nodes = a, \\\n   b\n# no more \\\nhost = b\nhost = a\n");
 
         assertThat(new ServerConfigReader(Settings.read(List.of("--config", file.toString()), HOME), HOME)
@@ -152,20 +152,20 @@ final class ShellValueParserTest {
     }
 
     @Test
-    void aLineThatNobodyKnowsIsNamed() {
+    void theLineOfAnUnknownSettingIsReported() {
         assertThatThrownBy(() -> inFile("host = a\n\ndata-dir = /srv\n"))
                 .hasMessageContaining("setting=data-dir where=\"" + root.resolve("conf") + " line 3\"");
     }
 
     @Test
-    void aHomeThatIsNoDirectoryFromTheRootOnIsRefused() {
+    void aRelativeHomeDirectoryIsRefused() {
         assertThatThrownBy(() -> data(Map.of("XDG_STATE_HOME", "~/states")))
                 .hasMessageEndingWith("Set --data, because XDG_STATE_HOME is not an absolute path: ~/states");
     }
 
-    /** A directory that is named like the whole value was made by a version that did not know better. */
+    /** Earlier versions did not parse the value, and created a directory with its literal text as the name. */
     @Test
-    void aLogThatWasKeptUnderTheWholeValueIsNotForgotten() throws IOException {
+    void aLogStoredUnderTheUnparsedValueIsNotIgnored() throws IOException {
         Path meant = root.resolve("locks");
         Path literal = Files.createDirectories(root.resolve("locks   # fast disk"));
         String written = "data = " + literal + "\n";

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class TypedSettingsTest {
-    private static ServerConfigReader read(String... words) {
+    private static ServerConfigReader read(String... args) {
         Map<String, String> environment = Map.of("HOME", "/home/me");
-        return new ServerConfigReader(Settings.read(List.of(words), environment), environment);
+        return new ServerConfigReader(Settings.read(List.of(args), environment), environment);
     }
 
     @Test
-    void timesAreReadFromAFileOfWindows(@TempDir Path root) throws IOException {
+    void durationsAreReadFromAWindowsFile(@TempDir Path root) throws IOException {
         Path file = Files.writeString(
                 root.resolve("conf"),
                 "\ufeffhttp-max-wait = 10\r\nhttp-idle-timeout=\"1m 30s\"\r\nelection-timeout-ms = 1.5s\r\n");
@@ -56,15 +56,15 @@ final class TypedSettingsTest {
         assertThatThrownBy(() -> ui("--ui=true")).hasMessageContaining("must be off, read or break");
     }
 
-    private static UiSettings.Mode ui(String... words) {
-        return new SecurityConfigReader(Settings.read(List.of(words), Map.of()))
+    private static UiSettings.Mode ui(String... args) {
+        return new SecurityConfigReader(Settings.read(List.of(args), Map.of()))
                 .security()
                 .exposure()
                 .ui();
     }
 
     @Test
-    void aMistypedSettingNamesTheNearest() {
+    void aMistypedSettingGetsASuggestion() {
         assertThatThrownBy(() -> read("--grcp_port=1")).hasMessageContaining("nearest=grpc-port");
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files that are back-ups, and files that are none. */
+/** Tests valid and invalid back-up files. */
 @Timeout(180)
 final class BackupTest {
     @TempDir
@@ -81,7 +81,7 @@ final class BackupTest {
     }
 
     @Test
-    void tokensAreLiftedOnceWhateverTheClockSays() {
+    void tokensAreRaisedOnceRegardlessOfTheClock() {
         RaftSettings raft = begin();
         long before = grants + Backup.STEP;
         for (int start = 0; start < 2; start++) {
@@ -95,7 +95,7 @@ final class BackupTest {
     }
 
     @Test
-    void tokensAreLiftedAboveThoseOfAnEarlierRestoreOfTheSameBackUp() {
+    void tokensAreRaisedAboveAnEarlierRestoreOfTheSameBackUp() {
         long later = grants + TimeUnit.DAYS.toMicros(1);
         try (ServerEngine server = start(begin(), later)) {
             Await.until("the node serves", () -> server.status().serves());
@@ -104,7 +104,7 @@ final class BackupTest {
     }
 
     @Test
-    void dataOfAnotherClusterAreNotTaken() {
+    void theDataOfAnotherClusterIsRefused() {
         RaftSettings raft = begin();
         RaftSettings other = new RaftSettings(
                 raft.directory(),
@@ -119,14 +119,14 @@ final class BackupTest {
     }
 
     @Test
-    void noClusterWithANameBeginsWithNothing() {
+    void aNamedClusterCannotStartEmpty() {
         assertThatThrownBy(() -> start(settings("next", List.of("self")), 0))
                 .isInstanceOf(LogException.class)
                 .hasMessageStartingWith("A named cluster must be created by a restore");
     }
 
     @Test
-    void aDirectoryThatHoldsSomethingIsLeftAlone() {
+    void aNonEmptyDirectoryIsLeftUnchanged() {
         assertThatThrownBy(() -> RaftReplicatedLog.begin(
                         new RaftSettings(
                                 nodes.directory(0),
@@ -141,13 +141,13 @@ final class BackupTest {
                 .hasMessageStartingWith("The data directory is in use by another server.");
     }
 
-    private void refused(String changed, boolean sealed, String sentence) throws IOException {
+    private void refused(String changed, boolean withChecksum, String sentence) throws IOException {
         byte[] bytes = changed.getBytes(StandardCharsets.UTF_8);
-        FileChecksumTrailer seal = new FileChecksumTrailer();
-        seal.add(bytes);
+        FileChecksumTrailer trailer = new FileChecksumTrailer();
+        trailer.add(bytes);
         Path other = Files.write(root.resolve("other"), bytes);
-        if (sealed) {
-            Files.write(other, seal.line(), java.nio.file.StandardOpenOption.APPEND);
+        if (withChecksum) {
+            Files.write(other, trailer.line(), java.nio.file.StandardOpenOption.APPEND);
         }
         assertThatThrownBy(() -> Backup.read(other))
                 .isInstanceOf(LogException.class)
@@ -155,7 +155,7 @@ final class BackupTest {
     }
 
     @Test
-    void whatIsNoBackUpOfThisVersionIsRefused() throws IOException {
+    void aFileThatIsNotABackUpOfThisVersionIsRefused() throws IOException {
         String whole = text.substring(0, text.lastIndexOf("sha256 "));
         String torn = "The back-up is incomplete or damaged, or the file is not a back-up.";
         assertThat(Objects.requireNonNull(Backup.read(file)).position().term()).isPositive();

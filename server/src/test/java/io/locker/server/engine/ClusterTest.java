@@ -59,7 +59,7 @@ class ClusterTest {
     @Nested
     class Leading {
         @Test
-        void isNamedToClientsWhoComeToAnotherNode() {
+        void aFollowerNamesTheLeaderToItsClients() {
             int leader = nodes.leader();
             ServerEngine follower = nodes.get(nodes.follower());
             Await.until(
@@ -72,7 +72,7 @@ class ClusterTest {
         }
 
         @Test
-        void isHandedOverToTheNodeThatIsNamed() {
+        void leadershipIsTransferredToTheNamedNode() {
             NodeTestClient line = line();
             line.open("s", LONG);
             long token = token(line.execute(acquire("s", 1, "a")));
@@ -87,7 +87,7 @@ class ClusterTest {
         }
 
         @Test
-        void isHandedOverByANodeThatIsClosed(TestReporter reporter) {
+        void aClosingLeaderTransfersLeadership(TestReporter reporter) {
             int leader = nodes.leader();
             long began = System.nanoTime();
             nodes.stop(leader);
@@ -98,7 +98,7 @@ class ClusterTest {
 
         @Test
         @DetectsKnownFault("A11")
-        void endsWithoutAMajorityAndItsLinesLearnIt() {
+        void aLeaderWithoutAMajorityStepsDownAndEndsConnections() {
             int leader = nodes.leader();
             NodeTestClient line = line();
             line.open("s", LONG);
@@ -119,7 +119,7 @@ class ClusterTest {
     class Sessions {
         @Test
         @DetectsKnownFault("A13")
-        void haveTheirWholeTimeAnewAfterAChangeOfTheLeader() {
+        void leasesRestartAfterALeaderChange() {
             NodeTestClient line = line();
             long opened = System.nanoTime();
             line.open("s", 8_000);
@@ -139,7 +139,7 @@ class ClusterTest {
     @Nested
     class Members {
         @Test
-        void areTakenInWithASnapshotAndTakenOut() {
+        void aNodeIsAddedWithASnapshotAndRemoved() {
             NodeTestClient line = line();
             line.open("s", LONG);
             for (int i = 1; i <= 300; i++) {
@@ -190,7 +190,7 @@ class ClusterTest {
     @Nested
     class Clocks {
         @Test
-        void mayJumpAsTheyLikeWhileLeadersChange() throws Exception {
+        void wallClockJumpsDuringLeaderChangesDoNoHarm() throws Exception {
             nodes.leader();
             try (ContendingClients turns = ContendingClients.start(
                             2, () -> Locker.using(new InProcessService(nodes::all), LockerOptions.defaults()));

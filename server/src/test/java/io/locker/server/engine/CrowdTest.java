@@ -72,7 +72,7 @@ class CrowdTest {
         each(sessions, s -> s, s -> new Command.OpenSession(id(s), "", leaseMillis * 1_000), Reply.Done.class);
     }
 
-    /** Has commands of sessions carried out, many at a time. */
+    /** Executes commands of sessions, many at a time. */
     private void each(
             int count, IntUnaryOperator session, IntFunction<Command> command, Class<? extends Reply> expected) {
         assertThat(replies(count, session, command)).allMatch(expected::isInstance);
@@ -91,7 +91,7 @@ class CrowdTest {
         return replies;
     }
 
-    /** Returns how much the node has said to all. */
+    /** Returns the number of messages that the node has sent to all clients. */
     private int heard() {
         return lines.stream().mapToInt(NodeTestClient::heard).sum();
     }
@@ -122,7 +122,7 @@ class CrowdTest {
                     Reply.Queued.class);
         }
 
-        /** Lets the claims from the first on go, one after the other; returns what is said about it. */
+        /** Releases the claims in order, starting with the first; returns the number of messages that this causes. */
         private int handOver(int times) {
             int before = heard();
             int grants = granted();
@@ -136,29 +136,29 @@ class CrowdTest {
         }
 
         @Test
-        void hearNothingOfAHandOverUnlessItIsTheirTurn() {
+        void onlyTheNextWaiterIsNotifiedOfAHandOver() {
             line(2_000);
             assertThat(handOver(150)).isEqualTo(2 * 150);
         }
 
         @Test
-        void costNoMoreWordsThanFewDo() {
+        void aHandOverCostsTwoMessagesHoweverManyWait() {
             line(200);
             assertThat(handOver(150)).isEqualTo(2 * 150);
         }
 
         @Test
-        void areGrantedInTheirOrder() {
+        void waitersAreGrantedInOrder() {
             line(2_000);
             handOver(250);
-            ServiceMessage.LockInspected looked = (ServiceMessage.LockInspected)
+            ServiceMessage.LockInspected inspected = (ServiceMessage.LockInspected)
                     lines.get(0).call(id -> new ServiceCall.InspectLock(id, new LockName("a")));
-            assertThat(looked.document()).contains("hold s-50/3 ").contains("wait s-51/3 ");
-            assertThat(looked.waiting()).isEqualTo(2_000 - 251);
+            assertThat(inspected.document()).contains("hold s-50/3 ").contains("wait s-51/3 ");
+            assertThat(inspected.waiting()).isEqualTo(2_000 - 251);
         }
 
         @Test
-        void areToldWhereTheyStandWhenTheyAreResumed() {
+        void resumedWaitersLearnTheirPositions() {
             line(2_000);
             handOver(10);
             ServiceMessage.SessionResumed resumed = lineOf(7).resume(id(57));
@@ -169,7 +169,7 @@ class CrowdTest {
         }
 
         @Test
-        void hearNothingWhenASessionEndsThatHadManyOfThem() {
+        void waitersGetNoMessageWhenASessionWithManyClaimsEnds() {
             line(200);
             lines.get(1).open("many", LONG);
             each(1_500, i -> 1, i -> acquire("many", i + 1, "a"), Reply.Queued.class);
@@ -177,7 +177,7 @@ class CrowdTest {
             int before = heard();
             assertThat(lines.get(1).execute(new Command.CloseSession("many"))).isEqualTo(Reply.DONE);
             assertThat(lines.get(2).execute(new Command.Heartbeat(id(0)))).isEqualTo(Reply.DONE);
-            assertThat(heard() - before).isLessThanOrEqualTo(3); // two answers, and the end to the session itself
+            assertThat(heard() - before).isLessThanOrEqualTo(3); // two responses, and one event for the ended session
             ServiceMessage.SessionResumed last = lineOf(19).resume(id(19));
             Reply stands = last.standings().get(last.standings().size() - 1).reply();
             assertThat(((Reply.Queued) stands).position()).isEqualTo(199 + 19);
@@ -225,7 +225,7 @@ class CrowdTest {
         }
 
         @Test
-        void areThereAfterASnapshotAndARestart() {
+        void locksSurviveASnapshotAndARestart() {
             hold();
             areAllThere();
             nodes.log(0).snapshot().join();
@@ -242,11 +242,11 @@ class CrowdTest {
         private static final int SESSIONS = 1_000;
 
         @Test
-        void liveOnAFewLinesAsLongAsEachGivesHeartbeatsAndNoLonger() {
+        void sessionsOnFewConnectionsLiveAsLongAsTheirHeartbeats() {
             Duration lease = Duration.ofSeconds(5);
             long sent = System.nanoTime();
             open(SESSIONS, lease.toMillis());
-            // The log counts an entry after its answer has gone out, but before it confirms a heartbeat.
+            // The log counts an entry after its response is sent, but before it confirms a heartbeat.
             lineOf(0).execute(new Command.Heartbeat(id(0)));
             long written = nodes.get(0).status().log().applied();
             for (int round = 0; round < 5; round++) {

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A holder releases its lock at a leader that has nothing else to do. */
+/** Tests releases at an otherwise idle leader. */
 final class DeferredReleaseTest extends SteppedCore {
     private static final LockName LOCK = new LockName("orders/42");
 
@@ -68,7 +68,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void itSharesAnEntryWithTheNextCommandAndComesFirst() {
+    void theReleaseGoesFirstInTheEntryOfTheNextCommand() {
         long id = acceptedRelease();
         say(other, acquire("other", false));
 
@@ -80,7 +80,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void itIsWrittenSoonAlsoIfItsClientHasGone() {
+    void theReleaseIsAppendedSoonEvenIfItsClientDisconnects() {
         acceptedRelease();
         core.closed(holder);
 
@@ -92,7 +92,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void aReadWaitsForIt() {
+    void aReadWaitsForTheRelease() {
         acceptedRelease();
         inspect();
 
@@ -105,7 +105,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void aHeartbeatDoesNotWaitForIt() {
+    void aHeartbeatDoesNotWaitForTheRelease() {
         acceptedRelease();
         long id = say(other, new Command.Heartbeat("other"));
 
@@ -115,7 +115,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void ifTheLogRefusesItTheClientHearsAndReadsGoOn() {
+    void ifTheAppendFailsTheClientIsToldAndReadsContinue() {
         acceptedRelease();
         inspect();
         append();
@@ -128,7 +128,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void aHandOverWaitsForIt() {
+    void aLeadershipTransferWaitsForTheRelease() {
         acceptedRelease();
         AtomicBoolean mayHandOver = new AtomicBoolean();
 
@@ -141,19 +141,19 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void aLeaderThatIsAboutToHandOverAcceptsNone() {
+    void aLeaderThatPreparesATransferDefersNoRelease() {
         core.stopDeferring(() -> {}, now);
 
         assertGoesToTheLogFirst(0, true);
     }
 
     @Test
-    void aClientThatDidNotAskForItGetsThePlainAnswer() {
+    void aClientThatDidNotAllowDeferralGetsTheNormalResponse() {
         assertGoesToTheLogFirst(0, false);
     }
 
     @Test
-    void aLockThatStaysHeldForALeastTimeIsNotDeferred() {
+    void aReleaseWithAMinimumHoldTimeIsNotDeferred() {
         assertGoesToTheLogFirst(1_000_000, true);
     }
 
@@ -167,7 +167,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void itIsNotAcceptedBehindAnEntryThatMayBreakTheHold() {
+    void noReleaseIsDeferredBehindAnEntryThatMayBreakTheHold() {
         say(other, new Command.BreakHolds(LOCK, "operator", "stuck", 0));
         append();
 
@@ -175,7 +175,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void itIsNotAcceptedAfterAnEntryWithAnUnknownOutcome() {
+    void noReleaseIsDeferredAfterAnEntryWithAnUnknownOutcome() {
         say(other, new Command.BreakHolds(LOCK, "operator", "stuck", 0));
         append();
         core.failed(appended.remove().number(), AppendFailure.UNKNOWN, now);
@@ -184,7 +184,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void itIsNotAcceptedForAHoldThatWasBroken() {
+    void theReleaseOfABrokenHoldIsNotDeferred() {
         say(other, new Command.BreakHolds(LOCK, "operator", "stuck", 0));
         run();
         heard(holder);
@@ -193,7 +193,7 @@ final class DeferredReleaseTest extends SteppedCore {
     }
 
     @Test
-    void aLeaderThatHasWrittenNothingLatelyAsksTheLog() {
+    void aLeaderWithoutARecentEntryAppendsTheReleaseFirst() {
         now += DeferredRelease.FRESH_MICROS * 1_000;
 
         assertGoesToTheLogFirst(0, true);

@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How many commands a second the engine carries out for clients in the same process: each takes a lock of its own, lets
- * it go, and takes it again, with so many commands outstanding in all.
+ * Measures how many commands a second the engine executes for clients in the same process. Each client repeatedly
+ * acquires and releases its own lock, with a given total number of outstanding commands.
  *
- * <p>Arguments: nodes, seconds of each round, and how many are outstanding in each round.
+ * <p>Arguments: the number of nodes, the seconds per round, and the number of outstanding commands in each round.
  */
 final class EngineBenchmark {
     private static final int MOST_LINES = 16;
@@ -88,7 +88,7 @@ final class EngineBenchmark {
         }
     }
 
-    /** One line with so many clients on it, each of which sends its next command when the last is answered. */
+    /** One connection shared by several clients, each of which sends its next command after the previous response. */
     private static final class BusyConnection implements MessageSink {
         private final String session;
         private final int clients;
@@ -116,7 +116,7 @@ final class EngineBenchmark {
             clientConnection.send(calls);
         }
 
-        /** The id of a call says whose it is and which of its own. */
+        /** Returns a client's next call, whose id encodes the client and its sequence number. */
         private ServiceCall next(int client, long turn) {
             sent[client] = System.nanoTime();
             requests++;
@@ -133,20 +133,20 @@ final class EngineBenchmark {
         }
 
         @Override
-        public synchronized void deliver(List<ServiceMessage> words) {
+        public synchronized void deliver(List<ServiceMessage> messages) {
             if (over) {
                 return;
             }
             long now = System.nanoTime();
-            List<ServiceCall> calls = new ArrayList<>(words.size());
-            for (ServiceMessage word : words) {
-                if (word instanceof ServiceMessage.CommandExecuted answer && answer.id() >= 2) {
+            List<ServiceCall> calls = new ArrayList<>(messages.size());
+            for (ServiceMessage message : messages) {
+                if (message instanceof ServiceMessage.CommandExecuted answer && answer.id() >= 2) {
                     int client = (int) ((answer.id() - 2) % clients);
                     if (count < MOST_SAMPLES) {
                         samples[count++] = (now - sent[client]) / 1_000;
                     }
                     calls.add(next(client, (answer.id() - 2) / clients + 1));
-                } else if (word instanceof ServiceMessage.Failed failed) {
+                } else if (message instanceof ServiceMessage.Failed failed) {
                     throw new IllegalStateException(failed.why());
                 }
             }

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What nodes do while nobody wants anything. */
+/** Tests the behaviour of nodes without clients. */
 @Timeout(120)
 final class IdleNodeTest {
     @TempDir
     Path root;
 
     @Test
-    void aNodeThatIsClosedBeforeItServedSaysSo() {
+    void closingANodeBeforeItIsReadyFailsItsReadyFuture() {
         try (Nodes nodes = new Nodes(root, 3, 3)) {
             CompletableFuture<Void> ready = nodes.start(0).ready();
             nodes.stop(0);
@@ -27,11 +27,9 @@ final class IdleNodeTest {
         }
     }
 
-    /**
-     * The engine has timers that look at the clock a thousand times a second, one for each purpose, once it is used.
-     */
+    /** SOFAJRaft has a timer for each purpose that, once used, polls the clock a thousand times a second. */
     @Test
-    void noTimerTicksAfterAQuestionToAMajority() {
+    void noTimerTicksAfterAQuorumCheck() {
         try (Nodes nodes = Nodes.started(root, 3)) {
             Await.until("a majority confirms the leader", () -> {
                 CompletableFuture<Boolean> leads = new CompletableFuture<>();

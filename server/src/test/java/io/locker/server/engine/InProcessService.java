@@ -18,7 +18,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** The service that nodes in this process give together: each connection goes to whichever of them serves. */
+/** A service backed by nodes in this process. Each connection goes to the node that currently serves. */
 public final class InProcessService implements ServiceConnector {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Capabilities CAPABILITIES = Capabilities.ofMachine(Set.of(Capability.STORE_TIME));
@@ -27,7 +27,7 @@ public final class InProcessService implements ServiceConnector {
     private final Set<InProcessConnection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** Stands in for the network: what a node says arrives on another thread than its own. */
+    /** Replaces the network: a node's messages arrive on a thread other than its own. */
     private final ExecutorService network = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "in-process-network");
         thread.setDaemon(true);
@@ -35,9 +35,9 @@ public final class InProcessService implements ServiceConnector {
     });
 
     /**
-     * Makes a service of nodes.
+     * Creates a service.
      *
-     * @param nodes those that run
+     * @param nodes supplies the running nodes
      */
     public InProcessService(Supplier<List<ServerEngine>> nodes) {
         this.nodes = nodes;
@@ -55,7 +55,7 @@ public final class InProcessService implements ServiceConnector {
                     connections.add(connection);
                     return connection;
                 } catch (NotServingException | IllegalStateException e) {
-                    // the next one, or the same one later
+                    // try the next node, or this one again later
                 }
             }
             Await.letPass(Duration.ofMillis(10));
@@ -99,8 +99,8 @@ public final class InProcessService implements ServiceConnector {
         }
 
         @Override
-        public void deliver(List<ServiceMessage> words) {
-            deliver(() -> listener.heard(words));
+        public void deliver(List<ServiceMessage> messages) {
+            deliver(() -> listener.heard(messages));
         }
 
         @Override

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node founds a cluster alone, the cluster grows, and the node comes back with its settings but without its data. */
+/** A node founds a cluster alone, the cluster grows, and the node restarts with its settings but without its data. */
 @Timeout(120)
 @Tag("one-java")
 final class LoneFounderTest {
-    /** The loopback, written so that a node takes it for a name by which other machines may reach it. */
+    /** A spelling of the loopback address that a node treats as a name reachable from other machines. */
     private static final String REACHABLE = "127.1";
 
     private static final int FOUNDER = 0;
@@ -83,7 +83,7 @@ final class LoneFounderTest {
     }
 
     @Test
-    void stopsItsSecondClusterWhenItHearsOfTheFirst() throws Exception {
+    void stopsItsSecondClusterWhenItDiscoversTheFirst() throws Exception {
         try (Nodes nodes = new Nodes(root, 1, 3)) {
             grow(nodes, 3);
             Await.until(
@@ -92,7 +92,7 @@ final class LoneFounderTest {
                             .allMatch(node -> node.status().log().members().size() == 3));
             IntStream.range(0, 3).forEach(nodes::kill);
             nodes.loseDisk(FOUNDER);
-            // On the loopback it founds without listening: this clock never moves.
+            // On the loopback the node founds a cluster without listening first; this clock never advances.
             ServerEngine second = nodes.start(FOUNDER, new VirtualTime());
             Await.get(second.ready());
 

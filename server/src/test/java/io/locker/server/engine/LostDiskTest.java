@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node comes back without its data, or with old ones. */
+/** Tests a node that restarts without its data, or with outdated data. */
 @Timeout(120)
 @Tag("one-java")
 final class LostDiskTest {
@@ -66,7 +66,7 @@ final class LostDiskTest {
         return new NodeTestClient(nodes.get(nodes.leader()));
     }
 
-    /** Asks again, with the same number, if the leader changes before it has answered. */
+    /** Acquires a lock, repeating the request with the same number if the leader changes before the response. */
     private long grant(String session, String lock) {
         AtomicLong token = new AtomicLong();
         Await.until("the lock is granted", () -> {
@@ -76,7 +76,7 @@ final class LostDiskTest {
         return token.get();
     }
 
-    /** Returns the token; 0 if the node does not know what became of the command. */
+    /** Returns the token; 0 if the outcome of the command is unknown. */
     private long grantByOneNode(String session, String lock) {
         try (NodeTestClient line = line()) {
             long opened = line.begin(new Command.OpenSession(session, "tests", LONG * 1_000));
@@ -117,7 +117,7 @@ final class LostDiskTest {
         }
     }
 
-    /** All nodes have the first entries, and then the last one misses what the others have. */
+    /** Grants a lock while the last node is down, so that it has the first entries but misses this grant. */
     private long grantWithoutTheLastNode() {
         startCluster();
         grant("s", "before");
@@ -153,7 +153,7 @@ final class LostDiskTest {
 
     @Test
     @Tag("ci")
-    void aNodeThatLostItsDiskIsTakenInAgainByItselfAndCounts() throws IOException {
+    void aNodeThatLostItsDiskRejoinsAutomaticallyAsAVoter() throws IOException {
         startCluster();
         long token = grant("s", "a");
         nodes.kill(LOST);
@@ -199,7 +199,7 @@ final class LostDiskTest {
 
     @Test
     @Tag("ci")
-    void aCopyOfADirectoryIsNotTakenForIt() throws IOException {
+    void aCopyOfADataDirectoryIsDetected() throws IOException {
         startCluster();
         grant("s", "a");
         nodes.kill(LOST);
@@ -215,7 +215,7 @@ final class LostDiskTest {
 
     @Test
     @Tag("ci")
-    void aDirectoryOfWhichAPartIsMissingIsRefused() throws IOException {
+    void anIncompleteDirectoryIsRefused() throws IOException {
         startCluster();
         grant("s", "a");
         for (String part : List.of("log", "vote")) {
@@ -232,7 +232,7 @@ final class LostDiskTest {
 
     @Test
     @Tag("ci")
-    void aDirectoryOfAnEarlierVersionIsTakenAsItIs() throws IOException {
+    void aDirectoryOfAnEarlierVersionIsAccepted() throws IOException {
         startCluster();
         long token = grant("s", "a");
         for (int node = 0; node < 3; node++) {

@@ -25,11 +25,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A line to a node in this process, as a client has it, with one call after the other. */
+/** A client's connection to a node in this process, which makes one call at a time. */
 final class NodeTestClient implements MessageSink, AutoCloseable {
     private final Map<Long, ServiceMessage.Response> answers = new ConcurrentHashMap<>();
     private final List<Event> events = new CopyOnWriteArrayList<>();
-    private final List<ServiceMessage> words = new CopyOnWriteArrayList<>();
+    private final List<ServiceMessage> messages = new CopyOnWriteArrayList<>();
     private final AtomicReference<@Nullable BackendUnavailableException> ended = new AtomicReference<>();
     private final AtomicLong ids = new AtomicLong();
     private final AtomicLong unsent = new AtomicLong();
@@ -41,11 +41,11 @@ final class NodeTestClient implements MessageSink, AutoCloseable {
 
     @Override
     public void deliver(List<ServiceMessage> said) {
-        for (ServiceMessage word : said) {
-            words.add(word);
-            if (word instanceof ServiceMessage.Response answer) {
+        for (ServiceMessage message : said) {
+            messages.add(message);
+            if (message instanceof ServiceMessage.Response answer) {
                 answers.put(answer.id(), answer);
-            } else if (word instanceof ServiceMessage.SessionEvent happened) {
+            } else if (message instanceof ServiceMessage.SessionEvent happened) {
                 events.add(happened.event());
             }
         }
@@ -56,7 +56,7 @@ final class NodeTestClient implements MessageSink, AutoCloseable {
         return unsent.get();
     }
 
-    /** From now on the client takes nothing. */
+    /** Simulates a client that has stopped reading, with the given number of unread bytes. */
     void clog(long bytes) {
         unsent.set(bytes);
     }
@@ -74,9 +74,9 @@ final class NodeTestClient implements MessageSink, AutoCloseable {
         return events;
     }
 
-    /** Returns how much the node has said here: answers and events. */
+    /** Returns the number of responses and events received. */
     int heard() {
-        return words.size();
+        return messages.size();
     }
 
     long begin(Command command) {
@@ -114,7 +114,7 @@ final class NodeTestClient implements MessageSink, AutoCloseable {
         return (ServiceMessage.SessionResumed) successful(call(id -> new ServiceCall.ResumeSession(id, session)));
     }
 
-    /** Throws why a call failed, so that the build can tell a timeout from a wrong answer. */
+    /** Throws the cause of a failed call, so that the build can distinguish a timeout from a wrong response. */
     static ServiceMessage.Response successful(ServiceMessage.Response answer) {
         if (answer instanceof ServiceMessage.Failed failed) {
             throw failed.why();

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Nodes of one cluster in this process, each with a port and a directory of its own. */
 public final class Nodes implements AutoCloseable {
-    /** All nodes stand still at once when this process does, which is no reason to choose another leader. */
+    /** Long, because a pause of this process stalls all nodes at once and must not cause an election. */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);
 
     private final Path root;
@@ -34,17 +34,17 @@ public final class Nodes implements AutoCloseable {
     private final AtomicLong aheadMillis = new AtomicLong();
 
     /**
-     * Prepares nodes of which the first so many found the cluster.
+     * Prepares nodes, of which the first ones found the cluster.
      *
-     * @param root where their directories are
-     * @param founders how many found it
-     * @param all how many there are
+     * @param root the parent of their directories
+     * @param founders the number of founders
+     * @param all the total number of nodes
      */
     public Nodes(Path root, int founders, int all) {
         this(root, founders, all, "127.0.0.1");
     }
 
-    /** Prepares nodes that have another name of the loopback. */
+    /** Prepares nodes that use another name for the loopback address. */
     Nodes(Path root, int founders, int all, String host) {
         this.root = root;
         this.host = host;
@@ -57,8 +57,8 @@ public final class Nodes implements AutoCloseable {
     /**
      * Starts nodes that found a cluster together.
      *
-     * @param root where their directories are
-     * @param count how many
+     * @param root the parent of their directories
+     * @param count the number of nodes
      * @return the nodes
      */
     public static Nodes started(Path root, int count) {
@@ -70,7 +70,7 @@ public final class Nodes implements AutoCloseable {
     }
 
     /**
-     * Sets how much nodes take on that are started from now on.
+     * Sets the limits of nodes that are started later.
      *
      * @param changed the limits
      */
@@ -78,7 +78,7 @@ public final class Nodes implements AutoCloseable {
         limits = changed;
     }
 
-    /** From now on the clocks of all machines show so much more than they should, or less. */
+    /** Sets the offset of all nodes' wall clocks, which may be negative. */
     void setClocks(Duration ahead) {
         aheadMillis.set(ahead.toMillis());
     }
@@ -86,8 +86,8 @@ public final class Nodes implements AutoCloseable {
     /**
      * Returns the name of a node.
      *
-     * @param node which one, from 0
-     * @return where other nodes reach it
+     * @param node the node's index
+     * @return its peer address
      */
     public String address(int node) {
         return addresses.get(node);
@@ -105,14 +105,14 @@ public final class Nodes implements AutoCloseable {
     /**
      * Starts a node.
      *
-     * @param node which one, from 0
+     * @param node the node's index
      * @return the node
      */
     public ServerEngine start(int node) {
         return start(node, TimeSource.system());
     }
 
-    /** Starts a node that listens by this clock before it founds a cluster alone. */
+    /** Starts a node that uses the given clock to time how long it listens before it founds a cluster alone. */
     ServerEngine start(int node, TimeSource listening) {
         List<String> members = node < founders ? addresses.subList(0, founders) : List.of();
         RaftSettings raft = new RaftSettings(directory(node), address(node), host, members, ELECTION_TIMEOUT);
@@ -127,9 +127,9 @@ public final class Nodes implements AutoCloseable {
     }
 
     /**
-     * Returns a node that runs.
+     * Returns a running node.
      *
-     * @param node which one, from 0
+     * @param node the node's index
      * @return the node
      */
     public ServerEngine get(int node) {
@@ -141,9 +141,9 @@ public final class Nodes implements AutoCloseable {
     }
 
     /**
-     * Stops a node as its death would: nothing is handed over.
+     * Stops a node as a crash would, without a leadership transfer.
      *
-     * @param node which one, from 0
+     * @param node the node's index
      */
     public void kill(int node) {
         ServerEngine server = running.remove(node);
@@ -154,9 +154,9 @@ public final class Nodes implements AutoCloseable {
     }
 
     /**
-     * Stops a node in order.
+     * Stops a node gracefully.
      *
-     * @param node which one, from 0
+     * @param node the node's index
      */
     public void stop(int node) {
         ServerEngine server = running.remove(node);
@@ -169,7 +169,7 @@ public final class Nodes implements AutoCloseable {
     /**
      * Waits for a node that serves. It {@linkplain LeaderPin stays the leader} until it hands over or any node stops.
      *
-     * @return which one
+     * @return the node's index
      */
     public int leader() {
         AtomicInteger leader = new AtomicInteger(-1);
@@ -181,7 +181,7 @@ public final class Nodes implements AutoCloseable {
         return leader.get();
     }
 
-    /** Waits until all nodes that run know a leader: a majority may serve before the last node takes part. */
+    /** Waits until all running nodes know a leader, because a majority may serve before the last node has joined. */
     public void awaitAllReady() {
         Await.until(
                 "each node knows the leader",
@@ -198,7 +198,7 @@ public final class Nodes implements AutoCloseable {
     /**
      * Waits for a node that serves, and returns one that does not.
      *
-     * @return which one
+     * @return the node's index
      */
     public int follower() {
         int leader = leader();
@@ -209,7 +209,7 @@ public final class Nodes implements AutoCloseable {
     }
 
     /**
-     * Returns the nodes that run.
+     * Returns the running nodes.
      *
      * @return the nodes
      */

@@ -74,7 +74,7 @@ class OneNodeTest {
         }
 
         @Test
-        void grantsToOneAndThenToTheNext() {
+        void grantsALockToOneClientAndThenToTheNext() {
             NodeTestClient one = line();
             NodeTestClient two = line();
             one.open("one", LONG);
@@ -90,7 +90,7 @@ class OneNodeTest {
         }
 
         @Test
-        void doesARequestThatComesTwiceOnce() {
+        void executesARepeatedRequestOnlyOnce() {
             NodeTestClient line = line();
             line.open("s", LONG);
             Reply first = line.execute(acquire("s", 1, "a"));
@@ -103,16 +103,16 @@ class OneNodeTest {
             line.open("s", LONG);
             line.execute(acquire("s", 1, "b"));
             line.execute(acquire("s", 2, "a"));
-            ServiceMessage.LockInspected looked =
+            ServiceMessage.LockInspected inspected =
                     (ServiceMessage.LockInspected) line.call(id -> new ServiceCall.InspectLock(id, new LockName("a")));
-            assertThat(looked.document()).contains("hold s/2");
+            assertThat(inspected.document()).contains("hold s/2");
             ServiceMessage.NamesListed listed =
                     (ServiceMessage.NamesListed) line.call(id -> new ServiceCall.ListNames(id, "", "", 1));
             assertThat(listed.names()).containsExactly(new LockName("a"));
         }
 
         @Test
-        void answersManyCallsThatComeAtOnceEachOnce() {
+        void answersEachOfManyConcurrentCallsOnce() {
             NodeTestClient line = line();
             line.open("s", LONG);
             List<Long> ids = new ArrayList<>();
@@ -126,7 +126,7 @@ class OneNodeTest {
     @Nested
     class Sessions {
         @Test
-        void areResumedOnAnotherLineWithHowTheirClaimsStand() {
+        void aSessionResumesOnANewConnectionWithItsClaimStates() {
             NodeTestClient first = line();
             first.open("s", LONG);
             long token = token(first.execute(acquire("s", 1, "a")));
@@ -138,7 +138,7 @@ class OneNodeTest {
         }
 
         @Test
-        void areToldWhatHappensOnTheLatestLineOnly() {
+        void eventsGoOnlyToTheNewestConnection() {
             NodeTestClient old = line();
             NodeTestClient fresh = line();
             NodeTestClient other = line();
@@ -153,7 +153,7 @@ class OneNodeTest {
         }
 
         @Test
-        void endOnceTheyAreSilentForTheirLease() {
+        void aSessionExpiresAfterASilentLease() {
             NodeTestClient dead = line();
             NodeTestClient next = line();
             next.open("next", LONG);
@@ -167,12 +167,12 @@ class OneNodeTest {
         }
 
         @Test
-        void liveOnByBeatsThatAreNotWrittenDown() {
+        void heartbeatsKeepASessionAliveWithoutLogEntries() {
             NodeTestClient line = line();
             Duration lease = Duration.ofSeconds(2);
             long sent = System.nanoTime();
             line.open("s", lease.toMillis());
-            // The log counts an entry after its answer has gone out, but before it confirms a heartbeat.
+            // The log counts an entry after its response is sent, but before it confirms a heartbeat.
             line.execute(new Command.Heartbeat("s"));
             long before = nodes.get(0).status().log().applied();
             for (int i = 0; i < 20; i++) {
@@ -192,7 +192,7 @@ class OneNodeTest {
     @Nested
     class Time {
         @Test
-        void endsAHoldThatLingers() {
+        void aReleasedHoldEndsAfterItsMinimumTime() {
             NodeTestClient line = line();
             line.open("s", LONG);
             long asked = System.nanoTime();
@@ -207,14 +207,14 @@ class OneNodeTest {
     @Nested
     class Bounds {
         @Test
-        void refuseWhatIsNoBusinessOfAClients() {
+        void anInternalCommandFromAClientIsRefused() {
             ServiceMessage.Response answer =
                     line().call(id -> new ServiceCall.ExecuteCommand(id, new Command.NewTerm(99)));
             assertThat(((ServiceMessage.Failed) answer).why()).isInstanceOf(NotPermittedException.class);
         }
 
         @Test
-        void refuseCallsAboveTheLimitOfALine() {
+        void callsAboveTheConnectionLimitAreRefused() {
             nodes.stop(0);
             ServerLimits.ConnectionLimits of = ServerLimits.defaults().ofConnection();
             nodes.limit(ServerLimits.defaults()
@@ -233,7 +233,7 @@ class OneNodeTest {
         }
 
         @Test
-        void endTheLineOfAClientThatTakesNothing() {
+        void aClientThatDoesNotReadIsDisconnected() {
             NodeTestClient line = line();
             line.open("s", LONG);
             line.clog(1L << 40);
@@ -258,7 +258,7 @@ class OneNodeTest {
         }
 
         @Test
-        void goesOnFromASnapshot() {
+        void restartsFromASnapshot() {
             NodeTestClient before = line();
             before.open("s", LONG);
             for (int i = 1; i <= 500; i++) {
@@ -280,7 +280,7 @@ class OneNodeTest {
         }
 
         @Test
-        void takesSnapshotsByItselfAfterSoManyBytes() {
+        void takesASnapshotAfterTheConfiguredNumberOfBytes() {
             nodes.stop(0);
             nodes.limit(ServerLimits.defaults().withSnapshotBytes(10_000));
             nodes.start(0);
@@ -296,14 +296,14 @@ class OneNodeTest {
         }
 
         @Test
-        void isNotSharedByTwoServers() {
+        void aDataDirectoryCannotBeSharedByTwoServers() {
             assertThatThrownBy(() -> nodes.start(0))
                     .isInstanceOf(LogException.class)
                     .hasMessageStartingWith("The data directory is in use by another server.");
         }
 
         @Test
-        void ofALaterVersionIsRefused() throws Exception {
+        void aDataDirectoryOfALaterVersionIsRefused() throws Exception {
             nodes.stop(0);
             Files.writeString(nodes.directory(0).resolve("format"), "locker-data 9 " + nodes.address(0) + "\n");
             assertThatThrownBy(() -> nodes.start(0))

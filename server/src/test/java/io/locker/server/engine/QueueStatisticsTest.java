@@ -44,7 +44,7 @@ final class QueueStatisticsTest {
     }
 
     @Test
-    void aLargeTableIsScannedInPagesAgainAndAgain() {
+    void aLargeTableIsScannedRepeatedlyInPages() {
         for (int i = 0; i < TableStatisticsCollector.PAGE; i++) {
             apply(20, acquire("a", i + 2, "lock-" + i));
         }

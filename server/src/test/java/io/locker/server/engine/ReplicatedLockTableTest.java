@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Snapshots of what a node serves, whole and damaged. */
+/** Tests intact and damaged snapshots of a node's table. */
 class ReplicatedLockTableTest {
     private static final long TIME = 1_700_000_000_000_000L;
 
@@ -79,7 +79,7 @@ class ReplicatedLockTableTest {
     class Whole {
 
         @Test
-        void isReadAsItWasWritten() throws IOException {
+        void aSnapshotIsReadBackUnchanged() throws IOException {
             ReplicatedLockTable read = loaded(written(served));
 
             assertThat(read.index()).isEqualTo(served.index());
@@ -89,14 +89,14 @@ class ReplicatedLockTableTest {
         }
 
         @Test
-        void saysThatItWasRestored() throws IOException {
+        void aSnapshotKeepsTheRestoredMark() throws IOException {
             served.restored(true);
 
             assertThat(loaded(written(served)).isRestored()).isTrue();
         }
 
         @Test
-        void takesTheWordOfOneThatIsEmpty() throws IOException {
+        void anEmptySnapshotReplacesTheTable() throws IOException {
             served.load(new ByteArrayInputStream(written(new ReplicatedLockTable())));
 
             assertThat(served.index()).isZero();
@@ -104,7 +104,7 @@ class ReplicatedLockTableTest {
         }
 
         @Test
-        void isReadAcrossTheEndsOfBuffers() throws IOException {
+        void aSnapshotIsReadAcrossBufferBoundaries() throws IOException {
             for (int i = 0; i < 1_000; i++) {
                 acquire("web-2", "tenant-" + i + "/ö".repeat(i % 7), "");
             }
@@ -140,23 +140,23 @@ class ReplicatedLockTableTest {
         }
 
         @Test
-        void isRefusedWhicheverBitIsTurned() {
+        void anyFlippedBitIsDetected() {
             refusedWithAnyBitTurned(written(served));
         }
 
         @Test
-        void isRefusedWhicheverBitOfARestoredOneIsTurned() {
+        void anyFlippedBitOfARestoredSnapshotIsDetected() {
             served.restored(true);
             refusedWithAnyBitTurned(written(served));
         }
 
         @Test
-        void isRefusedWhicheverBitOfAnEmptyOneIsTurned() {
+        void anyFlippedBitOfAnEmptySnapshotIsDetected() {
             refusedWithAnyBitTurned(written(new ReplicatedLockTable()));
         }
 
         @Test
-        void isRefusedWithAnyByteInThePlaceOfAnother() {
+        void anyReplacedByteIsDetected() {
             byte[] whole = written(served);
             byte[] others = "\n\r =%/09azAZ\0\u007f".getBytes(StandardCharsets.UTF_8);
             for (int at = 0; at < whole.length; at++) {
@@ -171,7 +171,7 @@ class ReplicatedLockTableTest {
         }
 
         @Test
-        void isRefusedWhereverItEndsTooEarly() {
+        void anyTruncationIsDetected() {
             byte[] whole = written(served);
             for (int length = 0; length < whole.length; length++) {
                 refused(Arrays.copyOf(whole, length), "length=" + length);
@@ -179,7 +179,7 @@ class ReplicatedLockTableTest {
         }
 
         @Test
-        void isRefusedWithSomethingBehindIt() {
+        void trailingDataIsRefused() {
             byte[] whole = written(served);
             byte[] empty = written(new ReplicatedLockTable());
 
@@ -204,10 +204,10 @@ class ReplicatedLockTableTest {
                             + " or by another program.",
                     "web-1 (pid|web-9 (pid|The snapshot is damaged: its contents do not match its digest.",
                 })
-        void saysWhatIsWrong(String word, String other, String sentence) {
+        void theErrorDescribesTheDamage(String original, String other, String sentence) {
             served.restored(true);
             String text = new String(written(served), StandardCharsets.UTF_8);
-            String there = word.replace(" (", "%20(");
+            String there = original.replace(" (", "%20(");
             assertThat(text).contains(there);
             byte[] changed = text.replace(there, other.replace(" (", "%20(")).getBytes(StandardCharsets.UTF_8);
 

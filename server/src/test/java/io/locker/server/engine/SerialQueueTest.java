@@ -23,7 +23,7 @@ class SerialQueueTest {
     }
 
     @Test
-    void whatAHandlerBringsIsHandledAfterIt() {
+    void anItemAddedByTheHandlerIsHandledAfterTheCurrentOne() {
         counting.add(1);
         counting.work();
 
@@ -39,7 +39,7 @@ class SerialQueueTest {
     }
 
     @Test
-    void nothingOfWhatManyThreadsBringIsLeftOrHandledByTwo() throws Exception {
+    void itemsFromManyThreadsAreAllHandledOneAtATime() throws Exception {
         SerialQueue<Integer> queue = new SerialQueue<>(handled::add, () -> {});
         List<Future<?>> bringing = new ArrayList<>();
         for (int thread = 0; thread < 4; thread++) {
@@ -49,7 +49,7 @@ class SerialQueueTest {
             Object unused = one.get();
         }
 
-        // Nobody is at work any more, and nobody comes: what is left would be left for ever.
+        // No thread is working and none will come, so a remaining item would never be handled.
         assertThat(handled).hasSize(200_000);
     }
 

@@ -25,14 +25,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** What is wrong on purpose, done to what goes in and out of nodes: the nodes themselves have no bugs. */
+/** Planted bugs, which are applied to the inputs and outputs of nodes; the nodes' own code is unchanged. */
 final class ServerBugs {
     private final ServiceWorld world;
     private final SeededRandom dice;
-    /** Where each session is told what happens, where that is not left to the node. */
+    /** The listener for each session's events, if a bug overrides the node's own routing. */
     private final Map<String, ServiceListener> told = new HashMap<>();
 
-    /** Connections, by how many were opened before. */
+    /** The sequence number of each connection. */
     private final Map<ServiceListener, Integer> lines = new HashMap<>();
 
     ServerBugs(ServiceWorld world, SeededRandom dice) {
@@ -46,7 +46,7 @@ final class ServerBugs {
 
     // Entries and snapshots.
 
-    /** An entry as a majority really knows it. */
+    /** Returns the entry that the majority actually stores, after any planted bug. */
     byte[] kept(byte[] entry, LockTable table) {
         if (has(PlantedBug.EXPIRY_UNCHECKED)) {
             return changed(
@@ -67,16 +67,18 @@ final class ServerBugs {
         return entry;
     }
 
-    /** What the log takes from a leader that reaches no majority: the ends of sessions, if nobody compares terms. */
-    Optional<byte[]> lateVerdicts(byte[] entry) {
+    /**
+     * Returns what the log accepts from a leader without a majority: its session expiries, if terms are not checked.
+     */
+    Optional<byte[]> lateExpiries(byte[] entry) {
         if (!has(PlantedBug.EXPIRY_UNCHECKED)) {
             return Optional.empty();
         }
         ServerLogEntry read = ServerLogEntry.decode(entry);
-        List<Command> verdicts = read.entry().commands().stream()
+        List<Command> expiries = read.entry().commands().stream()
                 .filter(Command.ExpireSession.class::isInstance)
                 .toList();
-        return verdicts.isEmpty() ? Optional.empty() : Optional.of(encoded(read.time(), "nobody", read, verdicts));
+        return expiries.isEmpty() ? Optional.empty() : Optional.of(encoded(read.time(), "nobody", read, expiries));
     }
 
     private static byte[] changed(byte[] entry, UnaryOperator<Command> change) {
@@ -95,7 +97,7 @@ final class ServerBugs {
         return ("locker-entry 1 " + time + '\n' + LogEntryCodec.encode(entry)).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** An entry as one node really applies it. */
+    /** Returns the entry that one node actually applies, after any planted bug. */
     byte[] applied(byte[] entry) {
         boolean skips = has(PlantedBug.REPLICA_SKIPS_ENTRY) && dice.chance(20);
         boolean twice = has(PlantedBug.REPLICA_APPLIES_TWICE) && dice.chance(20);
@@ -109,11 +111,11 @@ final class ServerBugs {
             commands.addAll(read.entry().commands());
         }
         long time = read.time() + (skips || twice ? 0 : dice.below(1_000));
-        // What its writer waits for is not in it any more, so it is nobody's.
+        // The entry no longer has the commands that its writer waits for, so it must not name that writer.
         return encoded(time, skips || twice ? "nobody" : read.entry().writer(), read, commands);
     }
 
-    /** A snapshot as it is really read. */
+    /** Returns the snapshot that a node actually reads, after any planted bug. */
     Snapshot read(Snapshot snapshot) {
         boolean queue = has(PlantedBug.SNAPSHOT_FORGETS_QUEUE);
         if (snapshot.index() == 0 || (!queue && !has(PlantedBug.SNAPSHOT_FORGETS_REPLIES))) {
@@ -132,7 +134,7 @@ final class ServerBugs {
         try {
             return changed.table().index() > 0 ? changed : snapshot;
         } catch (UnreadableDataException e) {
-            return snapshot; // a lock that nobody holds is noticed at once if nobody waits for it either
+            return snapshot; // an unheld lock without waiters would be detected immediately
         }
     }
 
@@ -143,12 +145,12 @@ final class ServerBugs {
         return has(PlantedBug.LIVING_BURIED) ? 2 : 1;
     }
 
-    /** Whether a node asks nobody if it leads still. */
+    /** Returns whether a node confirms its leadership without asking a majority. */
     boolean confirmsAlone() {
         return has(PlantedBug.BEAT_ACKNOWLEDGED_ALONE);
     }
 
-    /** Gives a sign of life for every session, whether its client lives or not. */
+    /** Sends a heartbeat for every session, whether or not its client is alive. */
     void beatForAll(SimulatedCluster cluster) {
         if (has(PlantedBug.EXPIRY_BEGINS_ANEW)) {
             List<ServiceCall> beats = new ArrayList<>();
@@ -165,7 +167,7 @@ final class ServerBugs {
 
     private static final class DeafListener implements ServiceListener {
         @Override
-        public void heard(List<ServiceMessage> words) {}
+        public void heard(List<ServiceMessage> messages) {}
 
         @Override
         public void ended(BackendUnavailableException why) {}
@@ -173,12 +175,12 @@ final class ServerBugs {
 
     // Messages.
 
-    /** A client opens a connection. */
+    /** Called when a client opens a connection. */
     void open(ServiceListener line) {
         lines.put(line, lines.size());
     }
 
-    /** A client says something. */
+    /** Called when a client sends calls. */
     void hear(List<ServiceCall> calls, ServiceListener from) {
         if (!has(PlantedBug.TOLD_ON_THE_OLD_LINE) && !has(PlantedBug.LATE_LINE_TAKES_SESSION)) {
             return;
@@ -202,18 +204,18 @@ final class ServerBugs {
         return lines.getOrDefault(line, 0);
     }
 
-    /** A node says something to a client. */
-    void say(List<ServiceMessage> words, ServiceListener to) {
+    /** Delivers a node's messages to a client. */
+    void say(List<ServiceMessage> messages, ServiceListener to) {
         if (told.isEmpty() && !has(PlantedBug.RESUME_FORGETS_GRANTS) && !has(PlantedBug.NO_WAKES_AND_NO_POLL)) {
-            to.heard(words);
+            to.heard(messages);
             return;
         }
-        for (ServiceMessage word : words) {
-            if (word instanceof SessionEvent happened) {
+        for (ServiceMessage message : messages) {
+            if (message instanceof SessionEvent happened) {
                 if (!has(PlantedBug.NO_WAKES_AND_NO_POLL)) {
-                    told.getOrDefault(happened.event().session(), to).heard(List.of(word));
+                    told.getOrDefault(happened.event().session(), to).heard(List.of(message));
                 }
-            } else if (word instanceof SessionResumed resumed && has(PlantedBug.RESUME_FORGETS_GRANTS)) {
+            } else if (message instanceof SessionResumed resumed && has(PlantedBug.RESUME_FORGETS_GRANTS)) {
                 to.heard(List.of(new SessionResumed(
                         resumed.id(),
                         resumed.alive(),
@@ -221,7 +223,7 @@ final class ServerBugs {
                                 .filter(standing -> !(standing.reply() instanceof Reply.Granted))
                                 .toList())));
             } else {
-                to.heard(List.of(word));
+                to.heard(List.of(message));
             }
         }
     }

@@ -10,12 +10,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** The rules of the core, step by step. */
+/** Tests the rules of the core, step by step. */
 class ServerCoreTest extends SteppedCore {
     @Nested
     class Serving {
         @Test
-        void beginsWhenTheAnnouncementOfItsOwnTermIsApplied() {
+        void servesOnceTheAnnouncementOfItsTermIsApplied() {
             core.leads(1, now, 0);
             assertThat(append()).isEqualTo(1);
             assertThat(core.serves()).isFalse();
@@ -24,7 +24,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void announcesAgainWhatWasNotAppended() {
+        void repeatsAnAnnouncementThatWasNotAppended() {
             core.leads(1, now, 0);
             append();
             core.failed(appended.remove().number(), AppendFailure.NOT_APPENDED, now);
@@ -34,7 +34,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void tellsNothingBeforeItIsApplied() {
+        void sendsNoResponseBeforeItsEntryIsApplied() {
             lead(1);
             ClientConnectionState connection = core.open();
             say(connection, new Command.OpenSession("s", "tests", 1_000_000));
@@ -45,7 +45,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void endsAllLinesWhenItLeadsNoMore() {
+        void endsAllConnectionsWhenItLosesLeadership() {
             lead(1);
             ClientConnectionState connection = lineWith("s", 10);
             core.stopLeading(Optional.of("other"));
@@ -54,7 +54,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void hasFourEntriesUnderWayAtMost() {
+        void hasAtMostFourEntriesInFlight() {
             lead(1);
             ClientConnectionState connection = lineWith("s", 10);
             for (int i = 1; i <= 5; i++) {
@@ -68,9 +68,9 @@ class ServerCoreTest extends SteppedCore {
     }
 
     @Nested
-    class Beats {
+    class Heartbeats {
         @Test
-        void areAnsweredOnceAMajorityConfirmed() {
+        void heartbeatsAreAnsweredAfterAQuorumCheck() {
             lead(1);
             ClientConnectionState connection = lineWith("s", 10);
             say(connection, new Command.Heartbeat("s"));
@@ -82,7 +82,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void keepASessionAliveFromTheirArrivalOn() {
+        void aHeartbeatRenewsTheLeaseFromItsArrival() {
             lead(1);
             ClientConnectionState connection = lineWith("s", 10);
             now += 9 * SECOND;
@@ -94,7 +94,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void areNotAcknowledgedOnceTheEndOfTheSessionWasAppended() {
+        void aHeartbeatIsNotAcknowledgedOnceTheExpiryIsAppended() {
             lead(1);
             ClientConnectionState connection = lineWith("s", 10);
             now += 10 * SECOND;
@@ -104,31 +104,31 @@ class ServerCoreTest extends SteppedCore {
             assertThat(heard(connection)).isEmpty();
             applyNext();
             assertThat(heard(connection))
-                    .anyMatch(word -> word instanceof ServiceMessage.CommandExecuted replied
+                    .anyMatch(message -> message instanceof ServiceMessage.CommandExecuted replied
                             && replied.id() == id
                             && replied.reply() instanceof Reply.Unknown);
         }
 
         @Test
-        void areAcknowledgedAfterAVerdictThatWasVoid() {
+        void aHeartbeatIsAcknowledgedIfTheExpiryHadNoEffect() {
             lead(1);
             ClientConnectionState connection = lineWith("s", 10);
             now += 9 * SECOND;
             say(connection, NodeTestClient.acquire("s", 1, "a"));
             append();
             now += 10 * SECOND;
-            append(); // the verdict, behind an entry of the session that was not applied yet
+            append(); // the expiry, behind an entry of the session that is not applied yet
             say(connection, new Command.Heartbeat("s"));
             confirm();
             applyNext();
             applyNext();
             assertThat(heard(connection))
-                    .anyMatch(word -> word instanceof ServiceMessage.CommandExecuted replied
+                    .anyMatch(message -> message instanceof ServiceMessage.CommandExecuted replied
                             && replied.reply() instanceof Reply.Done);
         }
 
         @Test
-        void failIfNoMajorityConfirms() {
+        void heartbeatsFailIfTheQuorumCheckFails() {
             lead(1);
             ClientConnectionState connection = lineWith("s", 10);
             say(connection, new Command.Heartbeat("s"));
@@ -137,7 +137,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void thatArriveDuringAQuestionWaitForTheNext() {
+        void heartbeatsDuringAQuorumCheckWaitForTheNext() {
             lead(1);
             ClientConnectionState connection = lineWith("s", 10);
             say(connection, new Command.Heartbeat("s"));
@@ -150,7 +150,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void areConfirmedSoManyAtATime() {
+        void aQuorumCheckCoversALimitedNumberOfHeartbeats() {
             lead(1);
             ClientConnectionState connection = lineWith("s", 10);
             for (int i = 0; i < 2_500; i++) {
@@ -169,7 +169,7 @@ class ServerCoreTest extends SteppedCore {
     @Nested
     class Sessions {
         @Test
-        void haveTheirWholeTimeAnewInANewTerm() {
+        void leasesRestartInANewTerm() {
             lead(1);
             lineWith("s", 10);
             now += 9 * SECOND;
@@ -183,7 +183,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void thatEndTogetherInGreatNumbersDoNotMakeOneGreatEntry() {
+        void manySimultaneousExpiriesAreSplitAcrossEntries() {
             lead(1);
             ClientConnectionState connection = core.open();
             for (int i = 0; i < 1_000; i++) {
@@ -201,7 +201,7 @@ class ServerCoreTest extends SteppedCore {
     @Nested
     class Time {
         @Test
-        void ofEntriesNeverGoesBackThoughANewLeadersClockDoes() {
+        void entryTimeNeverGoesBackEvenIfANewLeadersClockDoes() {
             lead(1);
             long before = core.served().table().time();
             core.stopLeading(Optional.empty());
@@ -211,7 +211,7 @@ class ServerCoreTest extends SteppedCore {
         }
 
         @Test
-        void runsWithTheMonotonicClock() {
+        void entryTimeFollowsTheMonotonicClock() {
             lead(1);
             long before = core.served().table().time();
             now += 3 * SECOND;

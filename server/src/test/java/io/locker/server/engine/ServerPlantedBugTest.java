@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every mistake that is planted around the nodes of the server, or in its clients, is found within a few seeds. */
+/** Tests that every bug planted around the server's nodes, or in its clients, is found within a few seeds. */
 @Tag("one-java")
 @Tag("alone")
 @Execution(ExecutionMode.CONCURRENT)
@@ -66,12 +66,12 @@ final class ServerPlantedBugTest {
 
     @ParameterizedTest
     @MethodSource("searches")
-    void isFound(PlantedBugSearch search) {
+    void aPlantedBugIsFound(PlantedBugSearch search) {
         search.run();
     }
 
     @Test
-    void noneIsLeftOutThatOnlyServicesHave() {
+    void everyBugSpecificToServicesIsSearchedFor() {
         assertThat(searches()).extracting(PlantedBugSearch::bug).containsAll(PlantedBug.ofServices());
     }
 }

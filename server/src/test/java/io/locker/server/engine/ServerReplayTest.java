@@ -5,7 +5,7 @@ import io.locker.testkit.sim.SimulationReplay;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** Replays a seed in a world with the lock server. */
+/** Replays a seed of the simulation with the lock server. */
 final class ServerReplayTest {
 
     @Test

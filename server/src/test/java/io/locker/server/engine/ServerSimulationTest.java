@@ -19,15 +19,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whole worlds with the nodes and the client that run in production: nothing happens in any that must not. */
+/** Runs the simulation with the production server and client, and checks that no invariant is violated. */
 @Tag("alone")
 final class ServerSimulationTest {
     private static final long SEEDS = Boolean.getBoolean("test.full") ? 20_000 : 500;
     private static final int SHOWN = 3;
 
     /**
-     * What the first seeds amount to, on every Java. A change of the server, its client or the worlds changes it; take
-     * over what this test says then.
+     * The hash of the first seeds' runs, which is the same on every Java version. If the server, its client or the
+     * simulation changes, replace it with the value that this test reports.
      */
     private static final long HASH = 7892873872598782835L;
 
@@ -38,7 +38,7 @@ final class ServerSimulationTest {
     @Test
     @DetectsKnownFault("A11")
     @Timeout(value = 1, unit = TimeUnit.HOURS) // for the seeds of the full build
-    void nothingHappensThatMustNot() {
+    void noInvariantIsViolated() {
         long start = System.nanoTime();
         Tally tally = new SimulationBatch(0, SEEDS, ServerSimulationTest::world).run();
         System.out.println(tally.summary(Duration.ofNanos(System.nanoTime() - start)));
@@ -53,7 +53,7 @@ final class ServerSimulationTest {
     }
 
     @Test
-    void aSeedGivesTheSameWorldOnEveryJava() {
+    void aSeedGivesTheSameRunOnEveryJavaVersion() {
         assertThat(new SimulationBatch(0, 50, ServerSimulationTest::world).run().hash())
                 .isEqualTo(HASH);
     }

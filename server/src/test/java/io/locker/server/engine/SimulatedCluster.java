@@ -15,20 +15,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One to three nodes of the lock server, who leads them, and what goes wrong among them. */
+/** A simulated cluster of one to three server nodes, with its elections and faults. */
 final class SimulatedCluster implements SimLockService {
     private static final int MOST_NODES = 3;
     private static final long LEAST_PAUSE = 10 * EventScheduler.MILLI;
     private static final long LONGEST_PAUSE = 60 * EventScheduler.MILLI;
 
     private enum Fault {
-        /** A node stands still. */
+        /** A node pauses. */
         FREEZE,
-        /** A node reaches no other; clients still reach it. */
+        /** A node is partitioned from the others, but clients can still reach it. */
         CUT_OFF,
         /** All connections to a node end. */
         DISCONNECT,
-        /** A node ends, and begins again with what it has on its disk. */
+        /** A node crashes, and restarts from its disk. */
         CRASH,
         /** Another node is elected; the old leader learns of it later. */
         ELECT,
@@ -40,7 +40,7 @@ final class SimulatedCluster implements SimLockService {
     private final SeededRandom dice;
     private final ServerBugs bugs;
     private final SimulatedLog log;
-    /** What goes wrong in this world. */
+    /** The kinds of fault that occur in this run. */
     private final List<Fault> faults;
 
     private final List<SimulatedNode> nodes = new ArrayList<>();
@@ -54,7 +54,7 @@ final class SimulatedCluster implements SimLockService {
         dice = world.dice().split();
         bugs = new ServerBugs(world, dice.split());
         log = new SimulatedLog(world, bugs);
-        // Who holds for longer than a lease shows whether a leader that was cut off keeps dead sessions alive.
+        // Holds longer than a lease reveal whether a partitioned leader keeps dead sessions alive.
         boolean splits = world.habits().pace().holds() >= world.lease();
         faults = splits
                 ? List.of(Fault.CUT_OFF)
@@ -102,14 +102,14 @@ final class SimulatedCluster implements SimLockService {
         return Optional.empty();
     }
 
-    /** A node has stopped by a failure, which none should. */
+    /** Called if a failure stops a node, which must never happen. */
     void stopped(LogException why) {
         stopped = Optional.of(why);
     }
 
-    // Who leads.
+    // Leadership.
 
-    /** Tells all nodes over and over who leads, and elects another if nobody does. */
+    /** Periodically tells all nodes who the leader is, and elects one if there is none. */
     private void patrol() {
         world.timeline().after(dice.between(LEAST_PAUSE, LONGEST_PAUSE), () -> {
             stopped.ifPresent(why -> {
@@ -127,7 +127,7 @@ final class SimulatedCluster implements SimLockService {
         });
     }
 
-    /** Tells all nodes who leads and how far the log reaches. */
+    /** Tells all nodes the current leader and the end of the log. */
     void spread() {
         nodes.forEach(node -> node.log().learn(term, leader, log.end()));
     }
@@ -148,7 +148,7 @@ final class SimulatedCluster implements SimLockService {
         return node.isReachable() && 2 * reachable > nodes.size();
     }
 
-    /** Whether a node leads in a term as a majority knows. */
+    /** Returns whether a majority recognizes a node as the leader of a term. */
     boolean hasMajority(SimulatedNode node, long inTerm) {
         return node == leader && inTerm == term && hasMajority(node);
     }
@@ -160,7 +160,7 @@ final class SimulatedCluster implements SimLockService {
                 .orElseThrow();
     }
 
-    // What goes wrong.
+    // Faults.
 
     @Override
     public void fail(SeededRandom chance) {
@@ -199,7 +199,10 @@ final class SimulatedCluster implements SimLockService {
         }
     }
 
-    /** As the manual says: all nodes stop for good, and a new cluster begins after the longest lease in use. */
+    /**
+     * Restores as the manual prescribes: all nodes stop permanently, and a new cluster starts after the longest lease
+     * in use.
+     */
     private void restore(int lost) {
         if (log.end() <= log.beginning().index()) {
             return;

@@ -19,14 +19,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a majority of the simulated nodes knows. A table of its own shows what that amounts to; the tables of the nodes
- * are compared with it.
+ * The committed entries of the simulated cluster. They are applied to a reference table, with which the nodes' tables
+ * are compared.
  */
 final class SimulatedLog {
     /** How many entries lie between two comparisons. */
     private static final int COMPARED = 4;
 
-    /** What a table was after an entry, as a node wrote it. */
+    /** A node's snapshot of its table after an entry. */
     record Snapshot(long index, String text) {
         static final Snapshot NONE = new Snapshot(0, "");
 
@@ -69,7 +69,7 @@ final class SimulatedLog {
     private final ServerBugs bugs;
     private final LogEntryChecker checker;
     private final List<byte[]> entries = new ArrayList<>();
-    /** What the table amounted to after each entry; 0 where that is not compared. */
+    /** The digest of the reference table after each entry; 0 for entries that are not compared. */
     private final List<Long> digests = new ArrayList<>();
 
     private Snapshot beginning = Snapshot.NONE;
@@ -81,7 +81,7 @@ final class SimulatedLog {
         checker = new LogEntryChecker(world.holds()::broken);
     }
 
-    /** Returns what a node begins with that has nothing. */
+    /** Returns the initial snapshot of an empty node. */
     Snapshot beginning() {
         return beginning;
     }
@@ -98,7 +98,7 @@ final class SimulatedLog {
         return (int) (index - beginning.index - 1);
     }
 
-    /** A majority knows an entry: it will never be lost. */
+    /** Commits an entry, which can then never be lost. */
     void keep(byte[] appended) {
         byte[] kept = bugs.kept(appended, table());
         ServerLogEntry read = ServerLogEntry.decode(kept);
@@ -118,14 +118,14 @@ final class SimulatedLog {
         machine.apply(index, bugs.applied(entries.get(place(index))));
     }
 
-    /** Compares the table of a node, after an entry, with what it should be. */
+    /** Compares a node's table after an entry with the reference table. */
     void compare(ServerEngine node, long index) {
         if (index % COMPARED == 0 && !node.ask(LockTable::digest).equals(digests.get(place(index)))) {
             throw new Violation(CheckedProperty.REPLICAS, "Two replicas differ. index=" + index);
         }
     }
 
-    /** All nodes are gone for good: a new log begins with what is left, without the latest entries. */
+    /** Simulates the loss of all nodes: a new log starts from the remaining data, without the latest entries. */
     void restore(int lost) {
         long last = Math.max(beginning.index + 1, end() - lost);
         InitialLogState left = NodeDataSalvage.read(machine -> {

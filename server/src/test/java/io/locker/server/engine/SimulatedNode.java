@@ -16,11 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One life of a node: the {@link ServerEngine} that runs in production, on a simulated machine. */
+/** One run of a node, from start to crash: the production {@link ServerEngine} on a simulated machine. */
 final class SimulatedNode {
     private static final ServerLimits LIMITS = ServerLimits.of(256L << 20).withSnapshotBytes(4_000);
 
-    /** By how many microseconds the time of day of a node is wrong at most. */
+    /** The maximum error of a node's wall clock, in microseconds. */
     private static final long MOST_WRONG = 2_000_000;
 
     private final SimulatedCluster cluster;
@@ -36,9 +36,9 @@ final class SimulatedNode {
     /**
      * Starts a node.
      *
-     * @param cluster all nodes
-     * @param name names it in all its lives
-     * @param disk what it has
+     * @param cluster the cluster
+     * @param name the node's name, which stays the same across restarts
+     * @param disk the node's stored state
      */
     SimulatedNode(SimulatedCluster cluster, String name, Snapshot disk) {
         this.cluster = cluster;
@@ -77,7 +77,7 @@ final class SimulatedNode {
         return !host.isGone() && !host.isFrozen() && !cutOff;
     }
 
-    /** Cuts the way to the other nodes, or mends it; clients still reach it. */
+    /** Partitions this node from the others, or heals the partition; clients can still reach it. */
     void cutOff(boolean is) {
         cutOff = is;
     }
@@ -86,7 +86,7 @@ final class SimulatedNode {
         return cutOff;
     }
 
-    /** Ends this life. Clients hear of it if the process ended, and not if the machine did. */
+    /** Crashes the node. Clients notice if only the process died, but not if the whole machine did. */
     void crash() {
         if (!host.isFrozen() && dice.chance(500)) {
             engine.close(false);
@@ -107,7 +107,7 @@ final class SimulatedNode {
         }
     }
 
-    /** Something on the way ends all connections, and both sides notice. */
+    /** Simulates a network fault that ends all connections, which both sides notice. */
     void disconnect() {
         for (NodeConnection connection : connections) {
             connection.close();
@@ -141,8 +141,8 @@ final class SimulatedNode {
         }
 
         @Override
-        public void deliver(List<ServiceMessage> words) {
-            cluster.bugs().say(words, listener);
+        public void deliver(List<ServiceMessage> messages) {
+            cluster.bugs().say(messages, listener);
         }
 
         @Override

@@ -18,19 +18,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The part of one node in the simulated log. */
+/** One node's view of the simulated log. */
 final class SimulatedNodeLog implements ReplicatedLog {
     private static final long AGAIN = 30 * EventScheduler.MILLI;
     private static final long GIVE_UP = 300 * EventScheduler.MILLI;
 
-    /** So many entries are not sent one by one to a node that lacks them, but as a snapshot. */
+    /** A node that lacks this many entries gets a snapshot instead. */
     private static final int MOST_SENT = 30;
 
     /** An entry of this node that it has not applied yet. */
     private static final class Append {
         final byte[] entry;
         final Consumer<AppendFailure> failed;
-        /** Its place; 0 while no majority knows it. */
+        /** The entry's index; 0 until it is committed. */
         long index;
 
         Append(byte[] entry, Consumer<AppendFailure> failed) {
@@ -45,7 +45,7 @@ final class SimulatedNodeLog implements ReplicatedLog {
     private final SimProcess host;
     private final SeededRandom dice;
     private final NetworkLink link;
-    /** The thread of the log: it does one thing after the other. */
+    /** The simulated log thread, which runs tasks in order. */
     private final OrderedDelivery thread;
 
     private final List<Append> underWay = new ArrayList<>();
@@ -81,19 +81,19 @@ final class SimulatedNodeLog implements ReplicatedLog {
         applied = snapshot.index();
     }
 
-    /** Returns what is left when the node ends. */
+    /** Returns the state that survives a crash. */
     Snapshot disk() {
         return disk;
     }
 
-    /** Whether the node leads in a term, or will as soon as it hears of it. */
+    /** Returns whether the node is the leader of a term, even if it has not learned that yet. */
     boolean leadsIn(long present) {
         return node.isReachable() && (leads || term < present);
     }
 
-    // What it hears of the log.
+    // Notifications from the cluster.
 
-    /** Hears who leads in which term, and how far the log reaches; unless the network loses it. */
+    /** Learns the current term, its leader and the end of the log, unless the network loses the message. */
     void learn(long present, SimulatedNode leader, long end) {
         long delay = node.isCutOff() ? NetworkLink.NEVER : link.fate(false);
         if (delay != NetworkLink.NEVER) {
@@ -118,7 +118,7 @@ final class SimulatedNodeLog implements ReplicatedLog {
         }
     }
 
-    /** Gives up to lead, sooner or later, if it reaches no other node. */
+    /** Eventually steps down if the node cannot reach any other. */
     void doubt() {
         if (node.isCutOff() && dice.chance(10)) {
             thread.after(0, this::stepDown);
@@ -158,7 +158,7 @@ final class SimulatedNodeLog implements ReplicatedLog {
         }
     }
 
-    // What it does with the log.
+    // Operations on the log.
 
     @Override
     public void append(long inTerm, byte[] entry, Consumer<AppendFailure> failed) {
@@ -172,7 +172,7 @@ final class SimulatedNodeLog implements ReplicatedLog {
         replicate(append);
     }
 
-    /** Sends an entry and all before it to the others, again and again until a majority has them. */
+    /** Replicates an entry and all earlier ones, retrying until a majority has them. */
     private void replicate(Append append) {
         long delay = link.fate(true);
         world.timeline().after(Math.max(0, delay), () -> {
@@ -183,7 +183,7 @@ final class SimulatedNodeLog implements ReplicatedLog {
                 keepUpTo(append);
                 cluster.spread();
             } else {
-                cluster.bugs().lateVerdicts(append.entry).ifPresent(cluster.log()::keep);
+                cluster.bugs().lateExpiries(append.entry).ifPresent(cluster.log()::keep);
                 world.timeline().after(AGAIN, () -> replicate(append));
             }
         });
@@ -195,13 +195,13 @@ final class SimulatedNodeLog implements ReplicatedLog {
                 cluster.log().keep(append.entry);
                 append.index = cluster.log().end();
             }
-            if (append == last) { // compared as objects: there is one of each
+            if (append == last) { // compared by identity
                 return;
             }
         }
     }
 
-    /** Another node is elected that may know some of the entries that no majority knew. */
+    /** Commits some of the uncommitted entries, because the newly elected leader may have them. */
     void leaveSome(long present) {
         List<Append> unknown =
                 underWay.stream().filter(append -> append.index == 0).toList();

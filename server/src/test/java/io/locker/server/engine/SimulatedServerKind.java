@@ -6,9 +6,9 @@ import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.SimulatedWorld;
 import java.util.Set;
 
-/** Worlds in which clients ask the lock server. */
+/** The kind of simulated backend in which clients use the lock server. */
 enum SimulatedServerKind implements SimulatedBackendKind {
-    /** One to three nodes of the server that runs in production, on a simulated log. */
+    /** One to three production server nodes on a simulated log. */
     SERVER;
 
     @Override

@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The core of a node, with a log and a clock that the test holds. */
+/** A node's core, with a log and a clock that the test controls. */
 abstract class SteppedCore {
     static final long SECOND = 1_000_000_000L;
 
@@ -20,7 +20,7 @@ abstract class SteppedCore {
     private long index;
     private long ids;
 
-    /** Hands out the entries that the core wants to append; they are not applied yet. */
+    /** Collects the entries that the core wants to append, without applying them. */
     int append() {
         int count = 0;
         for (AppendBatch batch = core.next(now); batch != null; batch = core.next(now)) {
@@ -65,9 +65,9 @@ abstract class SteppedCore {
     }
 
     void confirm() {
-        long question = core.beginQuorumCheck();
-        assertThat(question).isNotZero();
-        core.confirmed(question, true, now);
+        long checkNumber = core.beginQuorumCheck();
+        assertThat(checkNumber).isNotZero();
+        core.confirmed(checkNumber, true, now);
     }
 
     static List<ServiceMessage> heard(ClientConnectionState connection) {

@@ -8,7 +8,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.LockTable;
 import org.junit.jupiter.api.Test;
 
-/** What a node takes on before its memory is full. */
+/** Tests the memory limit of a node's table. */
 final class TableMemoryLimitTest {
     private static final long BYTES = 100_000;
     private static final long LATER = 1_000_000_000L;
@@ -36,7 +36,7 @@ final class TableMemoryLimitTest {
     }
 
     @Test
-    void thereIsRoomAgainWhenSomethingWasGivenBack() {
+    void releasingALockMakesRoomAgain() {
         int most = fill();
         assertThat(most).isBetween(100, 200);
         assertThat(take(new Command.OpenSession("other", "", LATER))).isFalse();
@@ -47,9 +47,9 @@ final class TableMemoryLimitTest {
         assertThat(take(acquire("s", most + 3, "one-more"))).isFalse();
     }
 
-    /** Its sender may hold what he asked for, and would never hear of it. */
+    /** The sender may already hold the lock, and would otherwise never learn that. */
     @Test
-    void whatWasCarriedOutBeforeIsAnsweredAgain() {
+    void aRepeatedCommandIsAnsweredEvenWhenMemoryIsFull() {
         int most = fill();
 
         assertThat(take(acquire("s", most, "lock-" + (most - 1)))).isTrue();
@@ -57,7 +57,7 @@ final class TableMemoryLimitTest {
     }
 
     @Test
-    void aNodeThatBeginsToLeadCountsWhatOthersHaveTakenOn() {
+    void aNewLeaderCountsWhatEarlierLeadersAccepted() {
         fill();
         TableMemoryLimit fresh = new TableMemoryLimit(BYTES);
 

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Until when those have to wait who come to a node that does not know who leads. */
+/** Tests how long clients wait at a node that knows no leader. */
 @Timeout(180)
 class WaitForLeaderTest {
-    /** So many wait at one node; more are told at once to ask again. */
+    /** The number of clients that may wait at one node; further ones are told to retry at once. */
     private static final int MOST_WAITING = 10_000;
 
     @TempDir
@@ -25,7 +25,7 @@ class WaitForLeaderTest {
     private Nodes nodes;
     private ServerEngine lonely;
 
-    /** One of three nodes, which alone cannot lead. */
+    /** Starts one of three nodes, which cannot become the leader on its own. */
     @BeforeEach
     void start() {
         nodes = new Nodes(root, 3, 3);
@@ -38,7 +38,7 @@ class WaitForLeaderTest {
     }
 
     @Test
-    void itIsKnownToAllOnceOneIsChosen() throws Exception {
+    void theWaitEndsOnAllNodesOnceALeaderIsElected() throws Exception {
         List<CompletableFuture<Void>> settled = new ArrayList<>(List.of(lonely.settled()));
         assertThat(settled.get(0)).isNotDone();
         settled.add(nodes.start(1).settled());
@@ -51,7 +51,7 @@ class WaitForLeaderTest {
     }
 
     @Test
-    void itIsKnownAtOnceWhereItWasKnownBefore() {
+    void thereIsNoWaitIfTheLeaderIsKnown() {
         nodes.start(1);
         nodes.start(2);
 
@@ -59,7 +59,7 @@ class WaitForLeaderTest {
     }
 
     @Test
-    void nobodyWaitsForANodeThatIsClosed() throws Exception {
+    void closingANodeEndsTheWait() throws Exception {
         CompletableFuture<Void> settled = lonely.settled();
         nodes.kill(0);
 
@@ -68,7 +68,7 @@ class WaitForLeaderTest {
     }
 
     @Test
-    void whoWaitsNoMoreMakesRoomForTheNext() {
+    void aClientThatStopsWaitingMakesRoomForAnother() {
         List<CompletableFuture<Void>> many = new ArrayList<>();
         for (int i = 0; i < MOST_WAITING; i++) {
             many.add(lonely.settled());

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What counts of a directory's answers as time passes. */
+/** Tests how long a directory's responses stay valid. */
 class GroupCacheTest {
     private static final Map<String, Set<String>> ANN = Map.of("writers", Set.of("ann"));
 
@@ -51,7 +51,7 @@ class GroupCacheTest {
     }
 
     @Test
-    void theLastAnswerCountsUntilItIsTooOld() {
+    void theLastResponseIsUsedUntilItExpires() {
         cache.refresh();
         directory.answer = Optional.empty();
 
@@ -76,7 +76,7 @@ class GroupCacheTest {
     }
 
     @Test
-    void aClosedCacheAsksNoMore() {
+    void aClosedCacheStopsPolling() {
         cache.refresh();
         cache.close();
 

@@ -83,7 +83,7 @@ class LdapGroupDirectoryTest {
     }
 
     @Test
-    void onlyTheOnePosixGroupOfANameBelowTheBaseCounts() throws IOException {
+    void onlyAUniquePosixGroupBelowTheBaseCounts() throws IOException {
         try (TestServer ldap = TestServers.own(new LdapLaunchConfig("", ENTRIES, "ldap"))) {
             assertThat(members(ldap.url() + "/dc=test", "writers", "twice", "locker", "none", "w*"))
                     .isEqualTo(WRITERS);
@@ -124,7 +124,7 @@ class LdapGroupDirectoryTest {
 
     @Test
     @Tag("slow")
-    void aCertificateOfAnotherHostOrOfNoAuthorityIsRefused() throws IOException {
+    void aCertificateOfAnotherHostOrAnUntrustedCaIsRefused() throws IOException {
         TestCertificate own = certificate("own", "san=ip:127.0.0.2");
         try (TestServer ldap = withTls(own, "ldap");
                 TestServer ldaps = withTls(own, "ldaps")) {
@@ -137,7 +137,7 @@ class LdapGroupDirectoryTest {
 
     @Test
     @Tag("slow")
-    void aHandshakeThatNeverEndsIsGivenUp() throws Exception {
+    void aStalledHandshakeTimesOut() throws Exception {
         Path ca = certificate("own", "san=ip:127.0.0.1").certificate();
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             FutureTask<?> lookUp = new FutureTask<>(

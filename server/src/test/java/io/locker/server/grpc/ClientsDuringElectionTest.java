@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients who come while the nodes choose, as one in another language sees it. */
+/** Tests clients that connect during an election, as a client in another language would. */
 final class ClientsDuringElectionTest {
     private static final Duration LONGEST_HOLD = Duration.ofSeconds(1);
 
@@ -46,7 +46,7 @@ final class ClientsDuringElectionTest {
         endpoint.close();
     }
 
-    /** A client that waits for its welcome; how its stream ended, if it did. */
+    /** A client that waits for the welcome message, and records how its stream ends. */
     private static final class Client implements ClientResponseObserver<Proto.Calls, Proto.Words> {
         private final CompletableFuture<Proto.Welcome> welcome = new CompletableFuture<>();
         private final CompletableFuture<Status> ended = new CompletableFuture<>();
@@ -74,8 +74,8 @@ final class ClientsDuringElectionTest {
         }
 
         @Override
-        public void onNext(Proto.Words words) {
-            boolean unused = welcome.complete(words.getWords(0).getWelcome());
+        public void onNext(Proto.Words frame) {
+            boolean unused = welcome.complete(frame.getWords(0).getWelcome());
         }
 
         @Override
@@ -90,7 +90,7 @@ final class ClientsDuringElectionTest {
     }
 
     @Test
-    void areLetInByTheNodeThatIsChosen() throws Exception {
+    void clientsAreAcceptedByTheElectedNode() throws Exception {
         Client client = new Client(channel, "60000");
         Await.until("it is there", () -> core.guests().size() == 1);
         core.chosen(sink -> {});
@@ -100,7 +100,7 @@ final class ClientsDuringElectionTest {
     }
 
     @Test
-    void areSentAwayWhenTheirPatienceIsOver() throws Exception {
+    void clientsAreRefusedWhenTheirWaitTimesOut() throws Exception {
         long begin = System.nanoTime();
         Client client = new Client(channel, "200");
 
@@ -110,7 +110,7 @@ final class ClientsDuringElectionTest {
     }
 
     @Test
-    void areHeldForASecondAtMost() throws Exception {
+    void clientsWaitForASecondAtMost() throws Exception {
         long begin = System.nanoTime();
         Client client = new Client(channel, Long.toString(Long.MAX_VALUE));
 
@@ -120,7 +120,7 @@ final class ClientsDuringElectionTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "-1", "soon"})
-    void areSentAwayAtOnceUnlessTheyAskForMore(String patience) throws Exception {
+    void clientsAreRefusedAtOnceUnlessTheyAskToWait(String patience) throws Exception {
         long begin = System.nanoTime();
         Client client = new Client(channel, patience.isEmpty() ? null : patience);
 
@@ -130,7 +130,7 @@ final class ClientsDuringElectionTest {
     }
 
     @Test
-    void areNotLetInWhenTheyHaveLeft() {
+    void clientsThatHaveDisconnectedAreNotAccepted() {
         Client client = new Client(channel, "60000");
         Await.until("it is there", () -> core.guests().size() == 1);
         client.leave();

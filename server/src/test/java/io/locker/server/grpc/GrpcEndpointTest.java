@@ -43,7 +43,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** The endpoint, as a client in another language meets it. */
+/** Tests the endpoint as a client in another language would use it. */
 final class GrpcEndpointTest {
     private final ScriptedServer core = new ScriptedServer();
     private final GrpcEndpoint endpoint = core.serve();
@@ -116,8 +116,8 @@ final class GrpcEndpointTest {
         }
 
         @Override
-        public void onNext(Proto.Words words) {
-            messages.add(words);
+        public void onNext(Proto.Words frame) {
+            messages.add(frame);
         }
 
         @Override
@@ -142,26 +142,26 @@ final class GrpcEndpointTest {
     }
 
     @Test
-    void theFirstWordIsWelcomeWithTheLimits() {
-        Proto.Word word = Client.of(channel).message(0).getWords(0);
+    void theFirstMessageIsAWelcomeWithTheLimits() {
+        Proto.Word message = Client.of(channel).message(0).getWords(0);
 
-        assertThat(word.getWelcome().getServer()).isEqualTo("scripted");
-        assertThat(word.getWelcome().getMaxFrameBytes()).isEqualTo(1 << 20);
-        assertThat(word.getWelcome().getMaxCalls()).isEqualTo(100);
+        assertThat(message.getWelcome().getServer()).isEqualTo("scripted");
+        assertThat(message.getWelcome().getMaxFrameBytes()).isEqualTo(1 << 20);
+        assertThat(message.getWelcome().getMaxCalls()).isEqualTo(100);
     }
 
     @Test
-    void callsOfOneMessageAreAnsweredInOne() {
+    void callsInOneFrameAreAnsweredInOneFrame() {
         Client client = Client.of(channel);
         client.send(beat(1), beat(2), beat(3));
 
         assertThat(client.message(1).getWordsList())
-                .extracting(word -> word.getReplied().getId())
+                .extracting(message -> message.getReplied().getId())
                 .containsExactly(1L, 2L, 3L);
     }
 
     @Test
-    void aCallThatMakesNoSenseIsRefusedAndTheStreamGoesOn() {
+    void anInvalidCallIsRefusedAndTheStreamContinues() {
         Client client = Client.of(channel);
         client.send(
                 Proto.Call.newBuilder().setId(1).setLook(Proto.Look.newBuilder().setLock(" ")),
@@ -189,7 +189,7 @@ final class GrpcEndpointTest {
     }
 
     @Test
-    void whoHasSaidAllIsGone() throws Exception {
+    void aStreamEndsWhenTheClientFinishesSending() throws Exception {
         Client client = Client.of(channel);
         assertThat(client.message(0)).isNotNull();
         client.calls().onCompleted();
@@ -199,7 +199,7 @@ final class GrpcEndpointTest {
     }
 
     @Test
-    void aFaultOfTheServiceEndsTheStreamOnly() throws Exception {
+    void aFailureInTheServiceEndsOnlyTheStream() throws Exception {
         core.answer(call -> {
             throw new IllegalStateException("Planted.");
         });
@@ -249,14 +249,14 @@ final class GrpcEndpointTest {
         }
 
         @Test
-        void whoDoesNotReadIsCutOffAndHurtsNobody() throws Exception {
+        void aClientThatDoesNotReadIsDisconnectedAndHarmsNoOther() throws Exception {
             Client slow = Client.of(channel, false);
             assertThat(slow.message(0)).isNotNull();
             ScriptedServer.RecordedClient guest = core.lastGuest();
             Client bystander = Client.of(channel());
             assertThat(bystander.message(0)).isNotNull();
-            ServiceMessage word = new ServiceMessage.SessionEvent(new Event.SessionEnded("s".repeat(100), true), null);
-            List<ServiceMessage> many = Collections.nCopies(100, word);
+            ServiceMessage event = new ServiceMessage.SessionEvent(new Event.SessionEnded("s".repeat(100), true), null);
+            List<ServiceMessage> many = Collections.nCopies(100, event);
             for (int i = 0; guest.timesClosed() == 0 && i < 100_000; i++) {
                 guest.sink().deliver(many);
             }
@@ -270,7 +270,7 @@ final class GrpcEndpointTest {
         }
 
         @Test
-        void whoAsksTooMuchAtOnceIsReadNoFurther() {
+        void readingPausesWhileAClientHasTooManyPendingCalls() {
             core.answer(call -> null);
             Client client = Client.of(channel);
             assertThat(client.message(0)).isNotNull();
@@ -294,11 +294,11 @@ final class GrpcEndpointTest {
     }
 
     @Nested
-    class TheDoor {
+    class Connecting {
 
         @Test
-        void aNodeThatCannotServeNamesTheOneThatMay() throws Exception {
-            core.atTheDoor(sink ->
+        void aNodeThatDoesNotServeNamesTheLeader() throws Exception {
+            core.onConnect(sink ->
                     sink.end(new BackendUnavailableException("Another node leads.", null), Optional.of("other:7420")));
             Client client = Client.of(channel);
 
@@ -310,8 +310,8 @@ final class GrpcEndpointTest {
         }
 
         @Test
-        void aServerThatIsFullSaysSo() throws Exception {
-            core.atTheDoor(sink -> {
+        void aFullServerReportsItsLimit() throws Exception {
+            core.onConnect(sink -> {
                 throw new LimitReachedException("There are too many clients. limit=1");
             });
 
@@ -319,7 +319,7 @@ final class GrpcEndpointTest {
         }
 
         @Test
-        void aNodeThatStopsSendsEverybodyAway() throws Exception {
+        void aStoppingNodeDisconnectsAllClients() throws Exception {
             Client client = Client.of(channel);
             assertThat(client.message(0)).isNotNull();
             long begin = System.nanoTime();
@@ -331,14 +331,14 @@ final class GrpcEndpointTest {
         }
 
         @Test
-        void aPortThatIsTakenIsSaid() {
+        void aPortInUseIsReported() {
             assertThatThrownBy(() -> core.serve(endpoint.port()))
                     .hasMessageStartingWith("The server cannot listen for gRPC. address=");
         }
     }
 
     @Nested
-    class Questions {
+    class UnaryCalls {
         private final AdministrationGrpc.AdministrationBlockingStub stub = AdministrationGrpc.newBlockingStub(channel);
 
         @Test
@@ -379,7 +379,7 @@ final class GrpcEndpointTest {
         }
 
         @Test
-        void aQuestionThatMakesNoSenseIsRefused() {
+        void anInvalidUnaryCallIsRefused() {
             refused(Status.Code.INVALID_ARGUMENT, () -> stub.look(Proto.LookRequest.getDefaultInstance()));
             refused(
                     Status.Code.INVALID_ARGUMENT,
@@ -389,16 +389,16 @@ final class GrpcEndpointTest {
         }
 
         @Test
-        void aQuestionToANodeThatCannotServeIsRefused() {
-            core.atTheDoor(sink -> sink.end(new BackendUnavailableException("Not I.", null), Optional.empty()));
+        void aUnaryCallToANodeThatDoesNotServeIsRefused() {
+            core.onConnect(sink -> sink.end(new BackendUnavailableException("Not I.", null), Optional.empty()));
             refused(
                     Status.Code.UNAVAILABLE,
                     () -> stub.look(Proto.LookRequest.newBuilder().setLock("a").build()));
             Await.until("it has gone", () -> core.lastGuest().timesClosed() == 1);
         }
 
-        private void refused(Status.Code code, Runnable question) {
-            assertThatThrownBy(question::run)
+        private void refused(Status.Code code, Runnable call) {
+            assertThatThrownBy(call::run)
                     .isInstanceOfSatisfying(
                             StatusRuntimeException.class,
                             e -> assertThat(e.getStatus().getCode()).isEqualTo(code));
@@ -409,7 +409,7 @@ final class GrpcEndpointTest {
     class ForTools {
 
         @Test
-        void healthIsTold() {
+        void healthIsReported() {
             HealthGrpc.HealthBlockingStub health = HealthGrpc.newBlockingStub(channel);
             HealthCheckRequest request = HealthCheckRequest.newBuilder()
                     .setService("locker.v1.Locks")
@@ -424,7 +424,7 @@ final class GrpcEndpointTest {
         @Test
         void theServicesDescribeThemselves() throws Exception {
             CompletableFuture<ServerReflectionResponse> answer = new CompletableFuture<>();
-            StreamObserver<ServerReflectionRequest> questions = ServerReflectionGrpc.newStub(channel)
+            StreamObserver<ServerReflectionRequest> requests = ServerReflectionGrpc.newStub(channel)
                     .serverReflectionInfo(new StreamObserver<>() {
                         @Override
                         public void onNext(ServerReflectionResponse response) {
@@ -439,13 +439,13 @@ final class GrpcEndpointTest {
                         @Override
                         public void onCompleted() {}
                     });
-            questions.onNext(
+            requests.onNext(
                     ServerReflectionRequest.newBuilder().setListServices("*").build());
 
             assertThat(Await.get(answer).getListServicesResponse().getServiceList())
                     .extracting(service -> service.getName())
                     .contains("locker.v1.Locks", "locker.v1.Administration", "grpc.health.v1.Health");
-            questions.onCompleted();
+            requests.onCompleted();
         }
     }
 }

@@ -32,7 +32,7 @@ final class HealthTest {
     }
 
     @Test
-    void aNodeThatIsAloneServes(@TempDir Path root) {
+    void aStandaloneNodeIsHealthy(@TempDir Path root) {
         try (TestCluster cluster = TestCluster.start(root, 1)) {
             awaitHealth(cluster.port(0), ServingStatus.SERVING);
         }
@@ -40,7 +40,7 @@ final class HealthTest {
 
     @Test
     @Tag("slow")
-    void healthGoesAndComesWithTheMajority(@TempDir Path root) {
+    void aNodeIsHealthyOnlyWhileThereIsAMajority(@TempDir Path root) {
         try (TestCluster cluster = TestCluster.start(root, 2)) {
             int leader = cluster.leader();
             awaitHealth(cluster.port(0), ServingStatus.SERVING);

@@ -1,4 +1,4 @@
-/** Tests of the other end of the wire. */
+/** Tests of the server's gRPC endpoint. */
 @NullMarked
 package io.locker.server.grpc;
 

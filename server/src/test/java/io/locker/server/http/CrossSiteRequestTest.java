@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a browser sends for the pages that somebody looks at, and what others send. */
+/** Tests the requests that browsers send on behalf of web pages, and those of other programs. */
 @Timeout(180)
 final class CrossSiteRequestTest {
     private static final String TAKE = "POST /v1/locks/a/acquire";
@@ -52,7 +52,7 @@ final class CrossSiteRequestTest {
         }
     }
 
-    /** Sends a request without a body, as a page can without asking, and returns what is answered. */
+    /** Sends a request without a body, as a page can without a preflight, and returns the response. */
     private String send(String what, String... headers) throws IOException {
         try (RawConnection raw = new RawConnection(self.httpPort())) {
             raw.write(what + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n");
@@ -70,7 +70,7 @@ final class CrossSiteRequestTest {
                 "Origin: http://localhost:8080",
                 "Origin: null"
             })
-    void aPageOfAnotherSiteTakesNoLock(String header) throws Exception {
+    void aCrossSiteRequestCannotAcquireALock(String header) throws Exception {
         start(SecurityConfig.none());
 
         assertThat(send(TAKE, OWN, header))
@@ -89,14 +89,14 @@ final class CrossSiteRequestTest {
                 "Sec-Fetch-Site: same-origin",
                 "Origin: http://localhost:7421"
             })
-    void programsAndPeopleAreServed(String header) throws Exception {
+    void programsAndDirectBrowserRequestsAreServed(String header) throws Exception {
         start(SecurityConfig.none());
 
         assertThat(send(TAKE, OWN, header)).startsWith("HTTP/1.1 200 ");
     }
 
     @Test
-    void aNameThatSomebodyElseHasPointedHereIsNotServed() throws Exception {
+    void anUnknownHostNameIsRefused() throws Exception {
         start(SecurityConfig.none());
         String evil = "Host: evil.example:" + self.httpPort();
 
@@ -113,7 +113,7 @@ final class CrossSiteRequestTest {
     }
 
     @Test
-    void aNameThatTheNodeWasToldIsServed() throws Exception {
+    void aConfiguredHostNameIsAccepted() throws Exception {
         start(new SecurityConfig(
                 Optional.empty(),
                 Optional.empty(),
@@ -126,7 +126,7 @@ final class CrossSiteRequestTest {
     }
 
     @Test
-    void whereEverybodyIsAskedWhoHeIsAnyNameWillDoButNotAnyPage() throws Exception {
+    void withAccessControlAnyHostIsAcceptedButNotAnyOrigin() throws Exception {
         Path rules = Files.writeString(root.resolve("rules"), "allow ann acquire *");
         Path tokens = Files.writeString(root.resolve("tokens"), "");
         start(new SecurityConfig(
@@ -159,7 +159,7 @@ final class CrossSiteRequestTest {
         "locker.jobs.svc.cluster.local:7421, false, true",
         "locker.jobs, false, false"
     })
-    void theNamesOfANodeAreThoseThatNobodyElseCanHave(String host, boolean onTheMachine, boolean inTheNetwork) {
+    void onlyHostNamesThatOutsidersCannotRegisterAreAccepted(String host, boolean onTheMachine, boolean inTheNetwork) {
         List<String> names = List.of("DB1.example", "*.corp.example");
 
         assertThat(AllowedHosts.of(names, false).serves(host)).isEqualTo(onTheMachine);

@@ -24,8 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** A connection to a node and its thread. Questions how sessions stand can be held up on their way. */
-@SuppressWarnings("FutureReturnValueIgnored") // what was held up is asked about by whoever asked it
+/** A connection to a node, with its event loop. A test can delay the requests for a session's state. */
+@SuppressWarnings("FutureReturnValueIgnored") // the caller of a delayed request receives its outcome
 final class DelayableEngineConnection implements AutoCloseable {
     private static final Duration LEASE = Duration.ofHours(1);
 
@@ -40,7 +40,7 @@ final class DelayableEngineConnection implements AutoCloseable {
         connection.open(sink -> new DelayingConnection(node.connect(sink)));
     }
 
-    /** Sends calls on, and lets questions wait. */
+    /** Forwards calls, but delays requests for a session's state. */
     private final class DelayingConnection implements ClientConnection {
         private final ClientConnection on;
 
@@ -73,12 +73,12 @@ final class DelayableEngineConnection implements AutoCloseable {
         return loop;
     }
 
-    /** Does something on the thread of the connection. */
+    /** Runs a task on the connection's thread. */
     <T> T there(Callable<T> what) throws ExecutionException {
         return Await.get(loop.submit(what));
     }
 
-    /** From now on no question arrives. */
+    /** Starts delaying requests for a session's state. */
     void holdUp() {
         heldUp = new CompletableFuture<>();
         road = new CompletableFuture<>();
@@ -88,7 +88,7 @@ final class DelayableEngineConnection implements AutoCloseable {
         Await.get(heldUp);
     }
 
-    /** Lets the questions arrive that were held up. */
+    /** Delivers the delayed requests. */
     void letGo() {
         road.complete(null);
     }

@@ -27,7 +27,7 @@ final class HttpClients {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     /**
-     * What was answered.
+     * An HTTP response.
      *
      * @param status the status code
      * @param headers the headers
@@ -46,7 +46,7 @@ final class HttpClients {
             return Long.parseLong(text("token"));
         }
 
-        /** Checks the status. A 503 that nobody expects says that the node's own time ran out. */
+        /** Checks the status. An unexpected 503 means that the node itself timed out. */
         Answer with(Integer... expected) {
             if (status == UNAVAILABLE && !List.of(expected).contains(status)) {
                 throw new Await.OutOfTime("The node could not answer in time. body=" + body, null);

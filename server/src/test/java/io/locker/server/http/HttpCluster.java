@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Nodes with an HTTP front each. */
+/** Nodes that each have an HTTP endpoint. */
 final class HttpCluster implements AutoCloseable {
     private static final Audit AUDIT =
             new Audit(Optional.empty(), TimeSource.system(), () -> System.currentTimeMillis() * 1_000);

@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The examples in the page about the HTTP API work, and answer what the page says. */
+/** Tests that the examples in the HTTP API's documentation run, and print what the page shows. */
 @Timeout(180)
 class HttpDocumentationTest {
     private static final Path PAGE = Path.of("../docs/http-api.md");
     private static final Pattern FENCE = Pattern.compile("(?ms)^```(sh|json)\n(.*?)^```$");
     private static final String END = "--- end of an example ---";
 
-    /** What an example does, and what it prints; nothing is said about it if it is empty. */
+    /** An example's commands and expected output. An empty output is not checked. */
     private record Example(String commands, String answer) {}
 
     private static List<Example> examples() throws Exception {
@@ -39,7 +39,7 @@ class HttpDocumentationTest {
     }
 
     @Test
-    void saysWhatHappens(@TempDir Path root) throws Exception {
+    void theExamplesPrintTheDocumentedOutput(@TempDir Path root) throws Exception {
         Programs.need("curl", "curl");
         List<Example> examples = examples();
         assertThat(examples).hasSizeGreaterThan(10);
@@ -77,7 +77,7 @@ class HttpDocumentationTest {
         return TestProcess.command("/bin/bash", file.toString()).run().requireSuccess();
     }
 
-    /** Leaves out what is another one each time, and how lines are broken. */
+    /** Removes the values that vary between runs, and normalizes line breaks. */
     private static String sameEachTime(String answer) {
         return answer.replaceAll("\\s*\n\\s*", "")
                 .replaceAll("(hold|client)\\.(\\d+)\\.[^\"]+", "$1.$2.word")

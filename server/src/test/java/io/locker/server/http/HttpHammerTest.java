@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many clients take and give back at random; the resource sees that never two hold at once. */
+/** Many clients acquire and release at random; the resource checks that there are never two holders at once. */
 @OneAtATime
 @Timeout(120)
 @Tag("one-java")
@@ -33,14 +33,14 @@ class HttpHammerTest {
     private static final int CLIENTS = 12;
     private static final int ROUNDS = 60;
 
-    /** More waits end in vain on a slow machine, so the clients go on until they have had more grants than this. */
+    /** More waits time out on a slow machine, so the clients continue until they have had more grants than this. */
     private static final int FEW_GRANTS = CLIENTS * ROUNDS / 4;
 
     private final MemoryFencedResource register = new MemoryFencedResource();
     private final AtomicInteger grants = new AtomicInteger();
 
     @Test
-    void neverTwoAtOnceAndTokensIncrease(@TempDir Path root) throws Exception {
+    void thereAreNeverTwoHoldersAndTokensIncrease(@TempDir Path root) throws Exception {
         long seed = Long.getLong("hammer.seed", System.nanoTime());
         System.out.println("HttpHammerTest seed=" + seed + " (replay with -Dhammer.seed=" + seed + ")");
         ExecutorService threads = Executors.newFixedThreadPool(CLIENTS);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** To a request that does not wait, a kept lock is free. */
+/** Tests that a request that does not wait treats a kept lock as free. */
 final class HttpKeptLockTest {
 
     private final LockName lock = new LockName("wanted");
@@ -77,7 +77,7 @@ final class HttpKeptLockTest {
     }
 
     @Test
-    void itGetsALockThatTheKeeperGivesBack() throws Exception {
+    void aTryGetsAKeptLockOnceItIsReturned() throws Exception {
         grant(ClaimOrigin.NONE.kept(id));
         CompletableFuture<Response> answer = tryAcquire();
         node.awaitHeldUp();
@@ -91,7 +91,7 @@ final class HttpKeptLockTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void itLeavesTheQueueIfTheGrantDoesNotComeBack(boolean inASessionWithAShortWait) throws Exception {
+    void aTryLeavesTheQueueIfTheKeptLockIsNotReturned(boolean inASessionWithAShortWait) throws Exception {
         grant(ClaimOrigin.NONE.kept(id));
         HttpClients.Client client = cluster.client();
         String body = inASessionWithAShortWait
@@ -108,14 +108,14 @@ final class HttpKeptLockTest {
     }
 
     @Test
-    void itDoesNotQueueBehindAnOrdinaryHold() throws Exception {
+    void aTryDoesNotQueueBehindAnOrdinaryHold() throws Exception {
         grant(ClaimOrigin.NONE);
 
         assertThat(Await.get(tryAcquire()).status()).isEqualTo(409);
     }
 
     @Test
-    void itDoesNotQueueBehindAnotherWaiter() throws Exception {
+    void aTryDoesNotQueueBehindAnotherWaiter() throws Exception {
         grant(ClaimOrigin.NONE.kept(id));
         node.open("waiter");
         assertThat(node.acquire("waiter", lock)).isInstanceOf(Reply.Queued.class);

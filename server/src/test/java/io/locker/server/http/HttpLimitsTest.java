@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One client cannot hurt others. */
+/** Tests that one client cannot harm others. */
 @Timeout(180)
 class HttpLimitsTest {
-    /** For a timeout that a test is not about: longer than the test waits for anything. */
+    /** The value for timeouts that a test does not examine; longer than any wait in the test. */
     private static final Duration NEVER = Duration.ofMinutes(5);
 
     private static final HttpClients.Answer NO_ANSWER =
@@ -72,7 +72,7 @@ class HttpLimitsTest {
         post("/v1/locks/served/release", "{\"session\":\"" + session + "\"}").with(200);
     }
 
-    /** Asks again while there is no room for a connection, or a short timeout hits this client too. */
+    /** Sends a request, retrying while the connection limit is reached or a short timeout also hits this client. */
     private HttpClients.Answer post(String path, String json) {
         HttpClients.Answer[] answer = {NO_ANSWER};
         Await.until("the node takes a request", () -> {
@@ -87,7 +87,7 @@ class HttpLimitsTest {
     }
 
     @Test
-    void whoSendsSlowlyIsCutOff() throws Exception {
+    void aClientThatSendsSlowlyIsDisconnected() throws Exception {
         start(Duration.ofMillis(400), NEVER);
         try (RawConnection head = connect();
                 RawConnection body = connect()) {
@@ -107,12 +107,12 @@ class HttpLimitsTest {
         try {
             to.write("k");
         } catch (IOException e) {
-            // it is cut off
+            // the server has closed the connection
         }
     }
 
     @Test
-    void whoSendsNothingIsCutOff() throws Exception {
+    void anIdleClientIsDisconnected() throws Exception {
         start(NEVER, Duration.ofMillis(800));
         try (RawConnection silent = connect();
                 RawConnection after = connect()) {
@@ -167,7 +167,7 @@ class HttpLimitsTest {
     }
 
     @Test
-    void whoDoesNotReadAnswersIsCutOff() throws Exception {
+    void aClientThatDoesNotReadResponsesIsDisconnected() throws Exception {
         start();
         try (RawConnection raw = connect()) {
             String many = "GET /openapi.json HTTP/1.1\r\nHost: test\r\n\r\n".repeat(50);
@@ -184,7 +184,7 @@ class HttpLimitsTest {
     }
 
     @Test
-    void whoDoesNotReadEventsIsCutOff() throws Exception {
+    void aClientThatDoesNotReadEventsIsDisconnected() throws Exception {
         start();
         String session = scene.client()
                 .post("/v1/sessions", "{\"ttl\":\"1h\"}")
@@ -235,7 +235,7 @@ class HttpLimitsTest {
     }
 
     @Test
-    void aFloodIsAnswered() throws Exception {
+    void aFloodOfRequestsIsAnswered() throws Exception {
         start(NEVER, Duration.ofMillis(800));
         Client client = scene.client();
         List<CompletableFuture<HttpClients.Answer>> flood = new ArrayList<>();
@@ -268,7 +268,7 @@ class HttpLimitsTest {
                 .sum();
     }
 
-    /** Lets much happen to a session at once, by a connection of its own. */
+    /** Causes many events in a session at once, through a separate connection. */
     private void tellMuch(String session) {
         AtomicInteger answers = new AtomicInteger();
         ClientConnection connection = scene.nodes().get(0).connect(new Counting(answers));
@@ -291,8 +291,8 @@ class HttpLimitsTest {
     /** Counts answers. */
     private record Counting(AtomicInteger answers) implements MessageSink {
         @Override
-        public void deliver(List<ServiceMessage> words) {
-            answers.addAndGet(words.size());
+        public void deliver(List<ServiceMessage> messages) {
+            answers.addAndGet(messages.size());
         }
 
         @Override

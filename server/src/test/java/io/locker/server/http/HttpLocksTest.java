@@ -70,7 +70,7 @@ class HttpLocksTest {
     @Nested
     class AcquiringALock {
         @Test
-        void takesAndGivesBack() {
+        void acquiresAndReleasesALock() {
             Answer held = client.acquire(name, "\"purpose\":\"test\",\"holder\":\"me\"");
             assertThat(held.text("state")).isEqualTo("held");
             assertThat(held.json().path("token").isTextual()).isTrue();
@@ -86,7 +86,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void whoComesSecondIsToldWhoHoldsIt() {
+        void aSecondClientIsToldWhoHoldsTheLock() {
             Answer held = client.acquire(name, "\"holder\":\"first\"");
             Answer busy = post("acquire", "{}").problem(409, "busy");
             assertThat(busy.text("holder")).isEqualTo("first");
@@ -96,7 +96,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void waitsUntilItIsFree() throws Exception {
+        void waitsUntilTheLockIsFree() throws Exception {
             Answer held = client.acquire(name, "");
             CompletableFuture<Answer> next = client.postLater(path("acquire"), "{\"wait\":\"20s\"}");
             awaitWaiters(1);
@@ -107,14 +107,14 @@ class HttpLocksTest {
         }
 
         @Test
-        void stopsWaitingInTime() {
+        void aWaitEndsAtItsTimeout() {
             client.acquire(name, "");
             post("acquire", "{\"wait\":\"200ms\"}").problem(409, "busy");
             assertThat(waiting()).isZero();
         }
 
         @Test
-        void whoGoesWhileWaitingLeavesTheQueue() throws Exception {
+        void aWaiterThatDisconnectsLeavesTheQueue() throws Exception {
             client.acquire(name, "");
             try (RawConnection raw = new RawConnection(scene.port(0))) {
                 raw.post(path("acquire"), "{\"wait\":\"20s\",\"ttl\":\"1h\"}");
@@ -124,7 +124,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void sharesInModeShared() {
+        void sharedHoldsCoexist() {
             client.acquire(name, "\"mode\":\"shared\"");
             client.acquire(name, "\"mode\":\"shared\"");
             client.acquire(name, "\"mode\":\"update\"");
@@ -140,7 +140,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void namesMayHaveSlashesAndAnyScript() {
+        void namesMayContainSlashesAndAnyUnicodeScript() {
             for (String other : List.of("orders/42", "a%2Frelease", "%C3%A4%20%E9%94%81", "a//b")) {
                 Answer held = client.acquire(other, "");
                 client.release(other, held).with(200);
@@ -151,7 +151,7 @@ class HttpLocksTest {
     @Nested
     class ARequestThatComesTwice {
         @Test
-        void takesOnce() {
+        void aRepeatedAcquireTakesTheLockOnce() {
             String request = "{\"requestId\":\"twice-" + name + "\"}";
             Answer first = post("acquire", request).with(200);
             Answer second = post("acquire", request).with(200);
@@ -162,7 +162,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void afterItsHoldWasGivenBackTakesNothing() {
+        void anAcquireRepeatedAfterTheReleaseTakesNothing() {
             String request = "{\"requestId\":\"late-" + name + "\"}";
             Answer held = post("acquire", request).with(200);
             client.release(name, held).with(200);
@@ -171,14 +171,14 @@ class HttpLocksTest {
         }
 
         @Test
-        void andIsAReleaseIsAnsweredAlike() {
+        void aRepeatedReleaseGetsTheSameResponse() {
             Answer held = client.acquire(name, "");
             client.release(name, held).with(200);
             client.release(name, held).with(200);
         }
 
         @Test
-        void whileItWaitsIsAnsweredInItsPlace() throws Exception {
+        void aRepeatedAcquireReplacesTheWaitingOriginal() throws Exception {
             Answer held = client.acquire(name, "");
             String request = "{\"requestId\":\"again-" + name + "\",\"wait\":\"20s\"}";
             CompletableFuture<Answer> first = client.postLater(path("acquire"), request);
@@ -191,7 +191,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void afterItWaitedInVainMayWaitAgain() throws Exception {
+        void anAcquireRepeatedAfterATimeoutWaitsAgain() throws Exception {
             Answer held = client.acquire(name, "");
             String request = "{\"requestId\":\"vain-" + name + "\",\"wait\":\"100ms\"}";
             post("acquire", request).problem(409, "busy");
@@ -205,7 +205,7 @@ class HttpLocksTest {
     @Nested
     class Lease {
         @Test
-        void endsIfNobodyRenewsIt() {
+        void aLeaseExpiresUnlessItIsRenewed() {
             Answer held = client.acquire(name, "\"ttl\":\"500ms\"");
             Await.until("the lease has ended", HttpLocksTest.this::isFree);
             client.renew(name, held).problem(410, "not-held");
@@ -213,7 +213,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void livesAsLongAsItIsRenewed() {
+        void aLeaseLastsAsLongAsItIsRenewed() {
             long sent = System.nanoTime();
             long end = sent + Duration.ofSeconds(3).toNanos();
             Answer held = client.acquire(name, "\"ttl\":\"2s\"");
@@ -228,7 +228,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void ofOneWhoWaitsIsKeptByTheServer() throws Exception {
+        void theServerRenewsTheLeaseOfAWaiter() throws Exception {
             Answer held = client.acquire(name, PERMANENT);
             CompletableFuture<Answer> next = client.postLater(path("acquire"), "{\"wait\":\"25s\",\"ttl\":\"8s\"}");
             awaitWaiters(1);
@@ -249,7 +249,7 @@ class HttpLocksTest {
     @Nested
     class TakingATicket {
         @Test
-        void keepsAPlaceAndTellsTheTurn() {
+        void aTicketKeepsItsPlaceAndReportsItsGrant() {
             Answer held = client.acquire(name, "");
             Answer one = post("ticket", "{\"ttl\":\"1h\"}").with(202);
             Answer two = post("ticket", "{\"ttl\":\"1h\"}").with(202);
@@ -266,7 +266,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void ofAFreeLockHoldsIt() {
+        void aTicketForAFreeLockIsGrantedAtOnce() {
             assertThat(post("ticket", "{}").with(200).text("state")).isEqualTo("held");
         }
 
@@ -278,7 +278,7 @@ class HttpLocksTest {
     @Nested
     class Breaking {
         @Test
-        void takesTheLockFromItsHolder() {
+        void aBreakTakesTheLockFromItsHolder() {
             Answer held = client.acquire(name, "");
             Answer broken =
                     post("break", "{\"reason\":\"stuck\",\"by\":\"ann\"}").with(200);
@@ -289,7 +289,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void hitsOnlyTheHoldThatWasSeen() {
+        void aBreakWithATokenEndsOnlyThatHold() {
             Answer first = client.acquire(name, "");
             client.release(name, first).with(200);
             Answer held = client.acquire(name, "");
@@ -299,7 +299,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void needsAReason() {
+        void aBreakNeedsAReason() {
             client.acquire(name, "");
             post("break", "{}").problem(400, "malformed");
         }
@@ -308,7 +308,7 @@ class HttpLocksTest {
     @Nested
     class Listing {
         @Test
-        void goesPageByPage() {
+        void namesAreListedInPages() {
             for (int i = 0; i < 5; i++) {
                 client.acquire(name + "-page-" + i, "");
             }
@@ -331,7 +331,7 @@ class HttpLocksTest {
     @Nested
     class ASession {
         @Test
-        void hasManyClaimsAndNumberedRequests() {
+        void aSessionHasManyClaimsAndNumberedRequests() {
             String session = client.post("/v1/sessions", "{\"ttl\":\"1h\",\"holder\":\"me\"}")
                     .with(201)
                     .text("session");
@@ -355,7 +355,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void keepsItsPlaceWhenAWaitEndedWithItsConnection() throws Exception {
+        void aSessionsClaimStaysQueuedWhenItsConnectionCloses() throws Exception {
             client.acquire(name, PERMANENT);
             String session =
                     client.post("/v1/sessions", "{\"ttl\":\"1h\"}").with(201).text("session");
@@ -369,7 +369,7 @@ class HttpLocksTest {
         }
 
         @Test
-        void isToldWhatHappensToIt() throws Exception {
+        void aSessionStreamsItsEvents() throws Exception {
             Answer held = client.acquire(name, "");
             String session =
                     client.post("/v1/sessions", "{\"ttl\":\"1h\"}").with(201).text("session");
@@ -392,7 +392,7 @@ class HttpLocksTest {
     @Nested
     class Watching {
         @Test
-        void tellsWhenTheLockChanges() throws Exception {
+        void aWatchReportsEachChangeOfTheLock() throws Exception {
             try (RawConnection events = new RawConnection(scene.port(0))) {
                 events.get(path("events"));
                 events.awaitText("\"free\":true");

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What makes no sense gets a status code and one clear sentence, and changes nothing. */
+/** Tests that an invalid request gets a status code and one clear sentence, and changes nothing. */
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MalformedTest {
@@ -79,7 +79,7 @@ class MalformedTest {
             GET|/v1/locks/a/ticket||This field is required.
             GET|/v1/cluster?x=1||The field is unknown.
             """)
-    void isRefused(String method, String path, String body, String sentence) {
+    void anInvalidRequestIsRefused(String method, String path, String body, String sentence) {
         String at = path.startsWith("/") ? path : "/v1/locks/a/" + path;
         Answer answer =
                 method.equals("GET") ? scene.client().get(at) : scene.client().post(at, body);
@@ -90,7 +90,7 @@ class MalformedTest {
     }
 
     @Test
-    void otherPathsAndMethodsAreNamed() {
+    void unknownPathsAndMethodsAreReported() {
         scene.client().get("/v2").problem(404, "no-such-path");
         scene.client().get("/v1/locks/").problem(404, "no-such-path");
         JsonNode problem = scene.client()
@@ -103,7 +103,7 @@ class MalformedTest {
     }
 
     @Test
-    void aBodyThatDoesNotSayThatItIsJsonIsRefused() throws Exception {
+    void aBodyWithoutAJsonContentTypeIsRefused() throws Exception {
         String body = "{}";
         raw(
                 "POST /v1/locks/a/acquire HTTP/1.1\r\nHost: a\r\nContent-Type: text/plain\r\nContent-Length: 2\r\n\r\n"
@@ -112,7 +112,7 @@ class MalformedTest {
     }
 
     @Test
-    void whatIsNotHttpIsRefused() throws Exception {
+    void aRequestThatIsNotHttpIsRefused() throws Exception {
         raw("hello\r\n\r\n", "400");
         raw("GET / HTTP/9.9.9\r\n\r\n", "400");
         raw("POST /v1/sessions HTTP/1.1\r\nContent-Length: -1\r\n\r\n", "400");

@@ -90,7 +90,7 @@ final class MonitoringTest {
     }
 
     @Test
-    void alertsAndPanelsAskOnlyForWhatAScrapeAMinuteGives() throws IOException {
+    void alertsAndPanelsWorkWithOneScrapeAMinute() throws IOException {
         client.get("/healthz").with(200);
         String metrics = scrape();
         String queries = Files.readString(ALERTS) + Files.readString(DASHBOARD);

@@ -58,7 +58,7 @@ class NodeControllerTest {
     }
 
     @Test
-    void healthChecksMayAskByHead() {
+    void healthChecksMayUseHeadRequests() {
         start(1);
         Client client = scene.client();
         for (String path : List.of("/healthz", "/livez", "/readyz", "/metrics", "/v1/locks/a", "/v1/locks/a/events")) {
@@ -88,7 +88,7 @@ class NodeControllerTest {
     }
 
     @Test
-    void aHoldLivesThroughAChangeOfTheLeader() throws Exception {
+    void aHoldSurvivesALeaderChange() throws Exception {
         start(3);
         int first = scene.nodes().leader();
         Client before = scene.client();

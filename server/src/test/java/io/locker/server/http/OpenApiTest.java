@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The document that is served is true: each path and schema in it is used, and fits what is sent and answered. */
+/** Tests the OpenAPI document: each of its paths and schemas is used, and matches the real requests and responses. */
 @Timeout(180)
 class OpenApiTest {
     private static final String REFERENCE = "#/components/schemas/";
@@ -45,7 +45,7 @@ class OpenApiTest {
     }
 
     @Test
-    void hasAllRoutesAndNoOthers() {
+    void theDocumentListsExactlyTheServersRoutes() {
         Set<String> routes = new TreeSet<>();
         for (Route route : Route.values()) {
             routes.add(route.method() + " " + route.path());
@@ -64,7 +64,7 @@ class OpenApiTest {
     }
 
     @Test
-    void saysWhatIsAnswered() throws Exception {
+    void theDocumentMatchesTheResponses() throws Exception {
         claims();
         sessions();
         views();
@@ -186,7 +186,7 @@ class OpenApiTest {
                 .validate(instance);
     }
 
-    /** Notes which schemas were used for something that is there. */
+    /** Records the schemas that an actual value uses. */
     private void mark(JsonNode schema, JsonNode instance) {
         if (schema.has("$ref")) {
             String name = schema.path("$ref").asText().substring(REFERENCE.length());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Programs in other languages take part in a lock. */
+/** Tests programs in other languages that share a lock. */
 @Timeout(120)
 @Tag("ci")
 class OtherLanguagesTest {

@@ -74,7 +74,7 @@ class PendingClaimRequestTest {
         return scene.client().get("/v1/locks/" + LOCK).json().path("free").asBoolean();
     }
 
-    /** The client goes while the server asks how its claim stands, and the lock is granted to it before it is told. */
+    /** The client disconnects while the server checks its claim, and the lock is granted before the client is told. */
     private void goneBeforeTheGrant(Duration waiting, boolean ticket) throws Exception {
         Exchange exchange = acquire(waiting, ticket, new CompletableFuture<>());
         node.awaitHeldUp();
@@ -84,28 +84,28 @@ class PendingClaimRequestTest {
     }
 
     @Test
-    void whoIsGoneBeforeTheGrantHoldsNothing() throws Exception {
+    void aClientThatDisconnectsBeforeTheGrantHoldsNothing() throws Exception {
         goneBeforeTheGrant(Duration.ofSeconds(20), false);
         Await.until("nobody holds it", this::isFree);
         Await.until("nobody waits for anything", node.connection()::isIdle);
     }
 
     @Test
-    void whoWaitsOnAndIsGoneHoldsNothing() throws Exception {
+    void aClientThatDisconnectsDuringALongWaitHoldsNothing() throws Exception {
         goneBeforeTheGrant(HOUR, false);
         Await.until("nobody holds it", this::isFree);
     }
 
     @Test
-    void aTicketIsGrantedToWhoIsGone() throws Exception {
+    void aTicketIsGrantedEvenIfItsClientHasDisconnected() throws Exception {
         goneBeforeTheGrant(Duration.ofSeconds(20), true);
         Await.get(node.connection().resume(node.loop(), session.id()));
         assertThat(isFree()).isFalse();
     }
 
-    /** The engine remembers that it stood in the queue, and the hold was told since. */
+    /** The engine remembers its original reply, "queued", but the grant has since been reported to the client. */
     @Test
-    void aRepeatThatIsGoneTakesNothingAway() throws Exception {
+    void disconnectingARepeatedRequestDoesNotEndTheHold() throws Exception {
         isThereAndHoldsIt();
         node.holdUp();
         Exchange repeat = acquire(Duration.ofSeconds(20), false, new CompletableFuture<>());
@@ -118,7 +118,7 @@ class PendingClaimRequestTest {
     }
 
     @Test
-    void aNodeThatStopsDoesNotSayThatNothingWasChanged() throws Exception {
+    void aStoppingNodeDoesNotClaimThatNothingWasChanged() throws Exception {
         CompletableFuture<Response> answer = new CompletableFuture<>();
         acquire(Duration.ofSeconds(20), false, answer);
         node.awaitHeldUp();
@@ -130,7 +130,7 @@ class PendingClaimRequestTest {
     }
 
     @Test
-    void aClaimThatIsTooOldToBeWithdrawnIsToldToWaitOn() throws Exception {
+    void aClaimTooOldToBeWithdrawnIsReportedAsWaiting() throws Exception {
         HttpSessionId opened = HttpSessionId.of(false, HOUR, "opened");
         node.open(opened.id());
         CompletableFuture<Response> answer = new CompletableFuture<>();
@@ -157,7 +157,7 @@ class PendingClaimRequestTest {
     }
 
     @Test
-    void whoIsThereHoldsIt() throws Exception {
+    void aClientThatStaysConnectedHoldsTheLock() throws Exception {
         isThereAndHoldsIt();
         assertThat(isFree()).isFalse();
     }

@@ -54,7 +54,7 @@ final class ProxyRequestTest {
             POST / HTTP/1.1|Host: localhost|Content-Length: 70000|Expect: 100-continue, 413, limitBytes=65536
             POST / HTTP/1.1|Host: localhost|Content-Length: 2|Expect: 100-continue, 100, Continue
             """)
-    void aRequestIsServedOrToldWhatIsWrong(String lines, int status, String text) throws IOException {
+    void aProxyRequestIsServedOrGetsAClearError(String lines, int status, String text) throws IOException {
         try (RawConnection raw = new RawConnection(self.httpPort())) {
             raw.write((lines + "||").replace("|", "\r\n").replace("LONG", "a".repeat(17_000)));
             raw.awaitText(text);

@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 
-/** A connection on which a test writes what it likes. */
+/** A connection on which a test can write arbitrary bytes. */
 final class RawConnection implements AutoCloseable {
     private final Socket socket;
     private final StringBuilder read = new StringBuilder();
@@ -37,7 +37,7 @@ final class RawConnection implements AutoCloseable {
                 + json.getBytes(StandardCharsets.UTF_8).length + "\r\n\r\n" + json);
     }
 
-    /** Returns what has come so far. */
+    /** Returns what has been received so far. */
     String read() {
         if (ended) {
             return read.toString();
@@ -52,7 +52,7 @@ final class RawConnection implements AutoCloseable {
                 read.append(new String(some, 0, count, StandardCharsets.ISO_8859_1));
             }
         } catch (SocketTimeoutException e) {
-            // nothing came
+            // nothing was received
         } catch (IOException e) {
             ended = true;
         }
@@ -68,7 +68,7 @@ final class RawConnection implements AutoCloseable {
         return ended;
     }
 
-    /** Waits until the server ends it. */
+    /** Waits until the server closes the connection. */
     void awaitEnd() {
         Await.until("the connection ends", this::isEnded);
     }

@@ -67,7 +67,7 @@ class SessionEventStreamerTest {
         return stream;
     }
 
-    /** Returns what the client was told since the last time. */
+    /** Returns what was sent to the client since the previous call. */
     private String told() throws Exception {
         return node.there(() -> {
             StringBuilder told = new StringBuilder();
@@ -82,7 +82,7 @@ class SessionEventStreamerTest {
     }
 
     @Test
-    void whatHappenedBeforeTheStandingsIsNotToldAfter() throws Exception {
+    void eventsBeforeTheInitialStateAreNotSent() throws Exception {
         node.holdUp();
         watch(this::stream);
         node.awaitHeldUp();
@@ -96,7 +96,7 @@ class SessionEventStreamerTest {
     }
 
     @Test
-    void theStandingsComeFirst() throws Exception {
+    void theInitialStateIsSentFirst() throws Exception {
         watch(this::stream);
         Await.get(node.connection().resume(node.loop(), session.id()));
         assertThat(told()).startsWith("event: standing").contains("waiting").doesNotContain("granted");
@@ -105,7 +105,7 @@ class SessionEventStreamerTest {
     }
 
     @Test
-    void aStreamTooManyIsRefusedAndHeardNoMore() throws Exception {
+    void aStreamAboveTheLimitIsRefusedAndUnsubscribed() throws Exception {
         watch(() -> {
             throw Problem.of(429, "limit-reached", "Too many event streams are open.", true)
                     .refused();
@@ -115,7 +115,7 @@ class SessionEventStreamerTest {
     }
 
     @Test
-    void aSessionThatEndedMeanwhileIsNotThere() throws Exception {
+    void aSessionThatEndedMeanwhileIsNotFound() throws Exception {
         node.holdUp();
         watch(this::stream);
         node.awaitHeldUp();

@@ -188,7 +188,7 @@ final class WebPageTest {
     }
 
     @Test
-    void aBreakNeedsTheRightAndTheTokenAndIsAudited() throws IOException {
+    void aBreakNeedsThePermissionAndTheTokenAndIsAudited() throws IOException {
         start(1, withRules(UiSettings.Mode.BREAK));
         String foreign = acquire("ann/open", as("ann"));
         String own = acquire("bob/1", as("bob"));

@@ -1,4 +1,4 @@
-/** Tests of the HTTP front. */
+/** Tests of the HTTP endpoint. */
 @NullMarked
 package io.locker.server.http;
 

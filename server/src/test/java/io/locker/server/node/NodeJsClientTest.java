@@ -30,21 +30,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A client for Node, made with the published schema and the usual library for gRPC, takes part: the one in examples.
- */
+/** Tests the Node.js client in the examples, which uses the published schema and the standard gRPC library. */
 @Timeout(400)
 @Tag("one-java")
 @Tag("ci")
 class NodeJsClientTest {
     private static final Path EXAMPLES = Path.of("..", "examples", "node");
-    /** Where it does not matter. */
+    /** The lease for tests in which it does not matter. */
     private static final Duration LEASE = Duration.ofSeconds(30);
 
-    /** Three quarters of it, as heartbeats come each quarter, are longer than a busy machine stands still. */
+    /**
+     * Heartbeats are sent every quarter of this lease, and the other three quarters outlast a pause of a busy machine.
+     */
     private static final Duration WATCHED = Duration.ofSeconds(8);
 
-    /** Long enough to see a session end that nobody keeps. */
+    /** Long enough for a session without heartbeats to expire. */
     private static final Duration PAST_THE_LEASE = WATCHED.plusSeconds(2);
 
     private static final int ROUNDS = 20;
@@ -170,7 +170,7 @@ class NodeJsClientTest {
     }
 
     @Test
-    void aBrokenHoldIsTold() throws Exception {
+    void aBrokenHoldIsReported() throws Exception {
         try (ScriptProcess keeper = keeper(cluster.port(0), "broken")) {
             long token = token(keeper);
             locker.lock("broken").breakHolds("for a test");
@@ -203,7 +203,7 @@ class NodeJsClientTest {
                 for (int i = 0; i < 3; i++) {
                     cutAndAwaitReconnection();
                 }
-                // A token never comes back, so one look at the end shows that it was held all the time.
+                // A lost token never returns, so one check at the end proves that the lock was held throughout.
                 Await.letPass(PAST_THE_LEASE);
                 assertThat(isHeld(kept.inspect(), keptToken)).isTrue();
                 assertThat(isHeld(resumed.inspect(), resumedToken)).isTrue();
@@ -229,7 +229,7 @@ class NodeJsClientTest {
     }
 
     @Test
-    void aWaitEndsWhenItsTimeIsOver() throws Exception {
+    void aWaitEndsAtItsTimeout() throws Exception {
         try (Hold held = locker.lock("busy").acquire();
                 ScriptProcess waiter = keeper(cluster.port(0), "busy", LEASE, Duration.ofMillis(300));
                 ScriptProcess hurried = keeper(cluster.port(0), "busy", LEASE, Duration.ZERO)) {
@@ -256,7 +256,7 @@ class NodeJsClientTest {
     }
 
     @Test
-    void anotherNodeIsFoundByWhatTheFirstOneSays() throws IOException {
+    void theClientFollowsARedirectToAnotherNode() throws IOException {
         try (TestCluster three = TestCluster.start(root.resolve("three"), 3)) {
             int other = (three.leader() + 1) % 3;
             try (ScriptProcess keeper = keeper(three.port(other), "found")) {

@@ -11,9 +11,11 @@ import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
-/** What a client for Node needs, in a directory of its own: the packages that npm would install, and the schema. */
+/**
+ * Installs what a Node.js client needs in a separate directory: the packages that npm would install, and the schema.
+ */
 final class NodeJsPackages {
-    /** The artifacts in which they are, and how npm names them. */
+    /** The artifacts that contain the packages, and their npm names. */
     private static final Map<String, String> PACKAGES = Map.of(
             "grpc__grpc-js", "@grpc/grpc-js",
             "grpc__proto-loader", "@grpc/proto-loader",
@@ -22,7 +24,8 @@ final class NodeJsPackages {
             "protobufjs", "protobufjs");
 
     /**
-     * Parts of protobufjs are no artifacts; the package has a file with all of them, which looks for nothing in Node.
+     * Some parts of protobufjs are not available as artifacts. Its bundle has them all, but must be given Node's
+     * modules.
      */
     private static final String WHOLE_PROTOBUFJS = """
             const protobuf = require("./dist/protobuf.js");
@@ -35,7 +38,7 @@ final class NodeJsPackages {
 
     private NodeJsPackages() {}
 
-    /** Puts all of it into a directory. */
+    /** Installs everything in a directory. */
     static void install(Path directory) throws IOException {
         for (Map.Entry<String, String> each : PACKAGES.entrySet()) {
             unpack(each.getKey(), directory.resolve("node_modules").resolve(each.getValue()));
@@ -56,10 +59,10 @@ final class NodeJsPackages {
             for (JarEntry entry :
                     jar.stream().filter(each -> !each.isDirectory()).toList()) {
                 if (entry.getName().startsWith(root)) {
-                    // The first part of the rest is the version.
-                    String rest = entry.getName().substring(root.length());
-                    Path file =
-                            to.resolve(rest.substring(rest.indexOf('/') + 1)).normalize();
+                    // The first segment of the remaining path is the version.
+                    String relativePath = entry.getName().substring(root.length());
+                    Path file = to.resolve(relativePath.substring(relativePath.indexOf('/') + 1))
+                            .normalize();
                     Files.createDirectories(Objects.requireNonNull(file.getParent()));
                     try (InputStream in = jar.getInputStream(entry)) {
                         Files.copy(in, file);

@@ -13,9 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * {@link ContendingClients} in a process of its own. One command a line, one answer a line: {@code count} (how often
- * the lock was held), {@code leader} (the node that serves, as it stands in the address, or nothing), {@code stop}
- * (what the checks say).
+ * {@link ContendingClients} in a separate process. It reads one command per line, and prints one response per line:
+ * {@code count} (how often the lock was held), {@code leader} (the serving node as written in the address, or nothing),
+ * and {@code stop} (the result of the checks).
  */
 final class ContendingClientsProgram {
     private static final int CLIENTS = 4;

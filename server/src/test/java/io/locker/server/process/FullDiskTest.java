@@ -67,7 +67,7 @@ final class FullDiskTest {
         return TestProcess.command(command).run().exitCode() == 0;
     }
 
-    /** Leaves this much of the disk. */
+    /** Fills the disk, leaving the given amount free. */
     private Path fillUp(int left) throws IOException {
         Path ballast = disk.resolve("ballast");
         long free = Files.getFileStore(disk).getUsableSpace() - left;
@@ -75,7 +75,9 @@ final class FullDiskTest {
         return ballast;
     }
 
-    /** Long and many at once: parts of the log are on the disk before they are written, and have to be filled. */
+    /**
+     * Acquires many locks with long names at once, because the log's files are preallocated and must be filled first.
+     */
     private static List<CompletableFuture<Hold>> manyAtOnce(Locker locker, int round) {
         return IntStream.range(0, AT_ONCE)
                 .mapToObj(i -> locker.lock("many/" + round + "/" + i + "/" + "x".repeat(PADDING))
@@ -84,7 +86,7 @@ final class FullDiskTest {
     }
 
     @Test
-    void theNodeStopsAndSaysWhyAndForgetsNothing() throws Exception {
+    void theNodeStopsReportsWhyAndLosesNothing() throws Exception {
         LockerOptions patient = LockerOptions.defaults().withLease(Duration.ofMinutes(2));
         Path ballast;
         long last = 0;
@@ -92,7 +94,7 @@ final class FullDiskTest {
         try (Locker locker = Locker.open(server.url(), patient)) {
             Hold kept = locker.lock("kept").acquire();
             ballast = fillUp(1 << 18);
-            // A failure alone may be a machine that stood still: the disk is full when the node has ended.
+            // A single failure may be only a pause of the machine; the disk is full once the node has exited.
             for (int round = 0; server.isAlive(); round++) {
                 for (CompletableFuture<Hold> turn : manyAtOnce(locker, round)) {
                     try {

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  *
  * @param self its address
  * @param nodes all nodes of the cluster
- * @param options settings besides
- * @param before a command that runs it in another place, such as a network of its own; else none
+ * @param options additional settings
+ * @param before a command prefix that runs the node elsewhere, such as in its own network; may be empty
  */
 record NodeLaunchConfig(NodeAddress self, List<NodeAddress> nodes, List<String> options, List<String> before)
         implements ServerLaunchConfig {
@@ -31,7 +31,7 @@ record NodeLaunchConfig(NodeAddress self, List<NodeAddress> nodes, List<String> 
         this(self, nodes, List.of(), List.of());
     }
 
-    /** The same node with settings besides. */
+    /** Returns a copy with additional settings. */
     NodeLaunchConfig with(String... more) {
         return new NodeLaunchConfig(
                 self, nodes, Stream.concat(options.stream(), Stream.of(more)).toList(), before);
@@ -71,7 +71,7 @@ record NodeLaunchConfig(NodeAddress self, List<NodeAddress> nodes, List<String> 
         return command;
     }
 
-    /** The server runs in a directory of its own. */
+    /** Returns an absolute class path, because the server runs in another working directory. */
     private static String classPath() {
         return Stream.of(System.getProperty("java.class.path").split(":", -1))
                 .map(entry -> Path.of(entry).toAbsolutePath().toString())
@@ -91,7 +91,7 @@ record NodeLaunchConfig(NodeAddress self, List<NodeAddress> nodes, List<String> 
     @Override
     public boolean isReady(int port) {
         if (!before.isEmpty()) {
-            return true; // In another network, where nobody can look from here.
+            return true; // The node is in another network, which cannot be probed from here.
         }
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(self.host(), self.grpcPort()), REACH_MILLIS);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What real nodes write, with the messages of the real Raft library. */
+/** Tests the log output of real nodes, including the messages of the Raft library. */
 @Tag("slow")
 @OneAtATime
 @Timeout(300)
@@ -26,7 +26,7 @@ final class NodeLogTest {
     }
 
     @Test
-    void theLogSaysWhoLeadsAndWhoWentAndCameWithoutNoise() {
+    void theLogReportsLeadersAndMemberFailuresWithoutNoise() {
         // A long timeout, so that a busy machine keeps its leader.
         try (ProcessCluster cluster = ProcessCluster.start(3, "--election-timeout-ms=5s")) {
             int leads = cluster.leader();

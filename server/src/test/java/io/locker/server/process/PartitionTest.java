@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Three nodes on machines whose cables are pulled while clients take turns. */
+/** Tests three nodes whose network links are cut while clients contend for a lock. */
 @Timeout(400)
 @Tag("slow")
 final class PartitionTest {
@@ -53,7 +53,7 @@ final class PartitionTest {
         clients = TestProcess.command(command).pipeOutput().inheritErrors().start();
     }
 
-    /** Clients refuse to begin while nobody listens. */
+    /** A client cannot be opened while no node is listening. */
     private boolean reach(String uri) {
         return Stream.of(uri.substring("locker://".length()).split(",", -1)).allMatch(node -> {
             String[] parts = node.split(":", -1);
@@ -74,12 +74,12 @@ final class PartitionTest {
         }
     }
 
-    private String ask(String question) {
+    private String ask(String command) {
         try {
-            clients.type(question + "\n");
+            clients.type(command + "\n");
             String answer = clients.reader().readLine();
             if (answer == null) {
-                throw new AssertionError("The clients have ended; the log of the test says why. question=" + question);
+                throw new AssertionError("The clients have ended; the log of the test says why. question=" + command);
             }
             return answer;
         } catch (IOException e) {
@@ -158,7 +158,7 @@ final class PartitionTest {
     }
 
     @Test
-    void theLeaderHearsAndIsNotHeard() {
+    void theLeaderCanReceiveButNotSend() {
         awaitMore(50);
         int leader = leader();
         network.mute(leader);

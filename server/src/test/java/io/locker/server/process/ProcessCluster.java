@@ -24,9 +24,9 @@ import java.util.stream.IntStream;
 
 /** Nodes of one cluster, each in a process of its own. */
 final class ProcessCluster implements AutoCloseable {
-    private static final Duration QUESTION = Duration.ofSeconds(1);
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
 
-    /** By when a cluster has started, also on a busy machine. */
+    /** The time limit for starting a cluster, even on a busy machine. */
     private static final Duration STARTS = Duration.ofMinutes(1);
 
     private final List<NodeAddress> addresses;
@@ -46,7 +46,7 @@ final class ProcessCluster implements AutoCloseable {
                 .toList());
     }
 
-    /** Another machine, for all that a node knows: another number of the loopback, with the same ports. */
+    /** Returns an address that looks like another machine to a node: another loopback address, with the same ports. */
     static NodeAddress neighbour(NodeAddress first, int number) {
         return new NodeAddress("127.0.0." + (1 + number), first.peerPort(), first.grpcPort(), first.httpPort());
     }
@@ -67,7 +67,7 @@ final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Starts nodes beside one another; those that have started end with this process if one does not. */
+    /** Starts nodes concurrently. If one fails to start, the others end when this process does. */
     static List<TestServer> startAll(List<NodeLaunchConfig> kinds) {
         ExecutorService each = Executors.newFixedThreadPool(kinds.size());
         try {
@@ -108,7 +108,7 @@ final class ProcessCluster implements AutoCloseable {
         return addresses.stream().map(NodeAddress::grpc).collect(Collectors.joining(",", "locker://", ""));
     }
 
-    /** A client, for the test to close. */
+    /** Opens a client, which the test must close. */
     Locker open() {
         return Locker.open(uri(), LockerOptions.defaults());
     }
@@ -117,7 +117,7 @@ final class ProcessCluster implements AutoCloseable {
         return ClusterAdminClient.open(uri(), Duration.ofSeconds(30));
     }
 
-    /** The node that serves, once there is one. */
+    /** Waits for a node that serves, and returns its index. */
     int leader() {
         AtomicInteger leader = new AtomicInteger(-1);
         Await.until("a node serves", () -> {
@@ -127,13 +127,13 @@ final class ProcessCluster implements AutoCloseable {
         return leader.get();
     }
 
-    /** A node that does not serve. */
+    /** Returns the index of a node that does not serve. */
     int follower() {
         return (leader() + 1) % servers.size();
     }
 
     Optional<Integer> serving() {
-        try (ClusterAdminClient cluster = ClusterAdminClient.open(uri(), QUESTION)) {
+        try (ClusterAdminClient cluster = ClusterAdminClient.open(uri(), STATUS_TIMEOUT)) {
             List<NodeStatus> nodes = cluster.status();
             return IntStream.range(0, nodes.size())
                     .filter(i -> nodes.get(i).view().filter(View::serves).isPresent())

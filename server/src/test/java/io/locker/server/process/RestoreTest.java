@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All nodes of a cluster are lost, and it begins again from a back-up, in processes as in earnest. */
+/** Tests restoring a cluster from a back-up after all its nodes were lost, with real processes. */
 @OneAtATime
 @Timeout(400)
 @Tag("slow")
@@ -54,7 +54,7 @@ final class RestoreTest {
         }
     }
 
-    /** What the program said and how it ended. */
+    /** Runs the restore command, and returns its output and exit code. */
     private static TestProcess.Result restore(Path file, NodeAddress self, List<NodeAddress> nodes, Path data)
             throws IOException, InterruptedException {
         List<String> command = ChildJvm.command();
@@ -89,7 +89,7 @@ final class RestoreTest {
         return ProcessCluster.start(kinds);
     }
 
-    /** While there is a server to which it can say so. */
+    /** Closes a client now, while the server is still running and can be notified. */
     private static void closeNow(Locker locker) {
         locker.close();
     }
@@ -101,7 +101,7 @@ final class RestoreTest {
     }
 
     @Test
-    void aClusterThatWasLostBeginsAgainWhereTheBackUpWasTaken() throws Exception {
+    void aLostClusterRestartsFromTheStateOfItsBackUp() throws Exception {
         FencingToken last;
         try (ProcessCluster nodes = ProcessCluster.start(3);
                 Locker lives = Locker.open(nodes.uri(), PATIENT)) {
@@ -183,7 +183,7 @@ final class RestoreTest {
         }
     }
 
-    /** What cannot be restored is said in one sentence, and nothing is changed. */
+    /** Checks that a failed restore is reported in one sentence, and changes nothing. */
     private void theRefusals(NodeAddress self) throws Exception {
         Path taken = Files.createDirectories(folder.resolve("taken"));
         Files.writeString(taken.resolve("something"), "");

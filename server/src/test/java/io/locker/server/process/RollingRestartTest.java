@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 
-/** Nodes that come and go in order, as processes, under load: nothing that is held is lost, and nobody waits long. */
+/**
+ * Tests graceful restarts and membership changes of node processes under load: no hold is lost, and no client waits
+ * long.
+ */
 @OneAtATime
 @Timeout(400)
 @Tag("one-java")
@@ -67,7 +70,7 @@ final class RollingRestartTest {
 
     @Test
     @Tag("slow")
-    void aNodeIsTakenInAndAnotherOneOutUnderLoad() throws Exception {
+    void aNodeIsAddedAndAnotherRemovedUnderLoad() throws Exception {
         NodeAddress fourth = ProcessCluster.neighbour(nodes.address(0), 3);
         List<NodeAddress> all =
                 Stream.concat(nodes.addresses().stream(), Stream.of(fourth)).toList();

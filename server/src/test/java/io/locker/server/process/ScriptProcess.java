@@ -11,11 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A program in another language, on a script of these tests. */
+/** A process that runs one of these tests' scripts in another language. */
 public final class ScriptProcess implements AutoCloseable {
     private final TestProcess process;
 
-    /** Starts a script that lies beside a class, from a copy in a directory, where it may find what it needs. */
+    /** Copies a script from the resources of a class into a directory with its dependencies, and starts it. */
     public ScriptProcess(Path directory, String interpreter, Class<?> beside, String script, List<String> arguments) {
         try {
             Path file = directory.resolve(script);
@@ -23,7 +23,7 @@ public final class ScriptProcess implements AutoCloseable {
                 if (in == null) {
                     throw new IllegalStateException("There is no such script. name=" + script);
                 }
-                // Another program may be reading the copy that is there.
+                // Another process may be reading the existing copy.
                 if (Files.notExists(file)) {
                     Files.copy(in, file);
                 }
@@ -42,27 +42,27 @@ public final class ScriptProcess implements AutoCloseable {
                 .toString();
     }
 
-    /** Returns all that it printed. */
+    /** Returns everything that the process has printed. */
     public String output() {
         return process.out();
     }
 
-    /** Waits until it has printed something. */
+    /** Waits until the process has printed the given text. */
     public void awaitText(String text) {
         process.awaitOut(text);
     }
 
-    /** Waits until it has ended, as it should. */
+    /** Waits until the process has exited successfully. */
     public void awaitSuccess(Duration atMost) {
         new TestProcess.Result(process.exitCode(atMost), process.out()).requireSuccess();
     }
 
-    /** Says a line to it. */
+    /** Writes a line to the process's standard input. */
     public void say(String line) {
         process.type(line + '\n');
     }
 
-    /** Sends it a signal. */
+    /** Sends a signal to the process. */
     public void signal(String name) {
         process.signal(name);
     }

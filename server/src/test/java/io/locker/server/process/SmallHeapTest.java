@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Nodes with little memory: clients that take and take are refused, and a node that has none left ends. */
+/** Tests nodes with a small heap: clients that keep acquiring are refused, and a node that runs out of memory exits. */
 @Tag("one-java")
 @OneAtATime
 @Timeout(300)
@@ -66,7 +66,7 @@ final class SmallHeapTest {
         @Override
         public List<String> command(ServerInstance instance) {
             return kind.command(instance).stream()
-                    .map(word -> word.startsWith("-Xmx") ? "-Xmx" + heap : word)
+                    .map(arg -> arg.startsWith("-Xmx") ? "-Xmx" + heap : arg)
                     .toList();
         }
 
@@ -93,7 +93,7 @@ final class SmallHeapTest {
         lockers.forEach(Locker::close);
     }
 
-    /** Takes locks until one is refused. A session takes only so many, so there are several. */
+    /** Acquires locks until one is refused. Uses several sessions, because each has a limit. */
     private List<Hold> takeAll(String url) throws Exception {
         List<Hold> holds = new ArrayList<>();
         while (true) {
@@ -124,7 +124,7 @@ final class SmallHeapTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefusedAndANodeWithoutMemoryEnds() throws Exception {
+    void excessLocksAreRefusedAndANodeWithoutMemoryExits() throws Exception {
         Node node = new Node("48m");
         try (TestServer server = TestServers.own(node)) {
             List<Hold> holds = takeAll(server.url());

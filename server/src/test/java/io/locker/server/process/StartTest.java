@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a node says when it starts. */
+/** Tests the output of a node at start-up. */
 @OneAtATime
 @Timeout(120)
 @Tag("ci")
 final class StartTest {
     @Test
-    void aNodeSaysWhichDirectoryItUsesFromTheRootOn() throws Exception {
+    void aNodePrintsTheAbsolutePathOfItsDirectory() throws Exception {
         NodeAddress self = TestCluster.freeAddress();
         try (TestServer server =
                 TestServers.own(new NodeLaunchConfig(self, List.of(self)).with("--data=\"locks\"   # fast disk"))) {

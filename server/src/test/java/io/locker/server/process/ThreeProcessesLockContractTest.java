@@ -21,7 +21,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** All that is promised about locks, on three nodes that are processes. */
+/** The lock contract on three nodes in separate processes. */
 @OneAtATime
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -44,7 +44,7 @@ final class ThreeProcessesLockContractTest extends LockContract {
         return new Subject(nodes);
     }
 
-    /** The cluster, as clients reach it, also from other processes. */
+    /** The cluster as seen by clients, including those in other processes. */
     private static final class Subject extends ServiceLockSubject {
         private final ProcessCluster nodes;
 

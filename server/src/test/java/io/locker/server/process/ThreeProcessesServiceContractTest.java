@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 
-/** What every service promises, on three nodes that are processes and live as long as the suite. */
+/** The service contract on three node processes that are shared by the whole suite. */
 @OneAtATime
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

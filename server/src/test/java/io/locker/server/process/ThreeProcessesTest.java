@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 
-/** Three nodes as processes, under load: one holder at a time, tokens that rise, and soon somebody holds again. */
+/** Tests three node processes under load: there is one holder at a time, tokens increase, and grants resume quickly. */
 @OneAtATime
 @Timeout(400)
 @Tag("slow")
@@ -35,7 +35,7 @@ final class ThreeProcessesTest {
     }
 
     @Test
-    void theLeaderIsKilledAgainAndAgain(TestReporter reporter) throws Exception {
+    void theLeaderIsKilledRepeatedly(TestReporter reporter) throws Exception {
         List<Duration> took = new ArrayList<>();
         try (ContendingClients turns = load()) {
             for (int round = 0; round < 2; round++) {
@@ -83,7 +83,7 @@ final class ThreeProcessesTest {
     }
 
     @Test
-    void allAreKilledAtOnceAndNothingThatWasToldIsForgotten() throws Exception {
+    void killingAllNodesAtOnceLosesNothingAcknowledged() throws Exception {
         LockerOptions patient = LockerOptions.defaults().withLease(Duration.ofMinutes(1));
         try (Locker locker = Locker.open(nodes.uri(), patient)) {
             Hold hold = locker.lock("a").acquire();

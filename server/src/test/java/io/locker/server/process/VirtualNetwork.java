@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Machines on a switch, each a network namespace of this test: their cables can be pulled, and what they send can be
- * lost. Clients are on the switch. Needs root.
+ * Simulated machines on a switch, each a network namespace of this test. Their links can be cut, and their outgoing
+ * packets dropped. Clients run on the switch. Needs root.
  */
 final class VirtualNetwork implements AutoCloseable {
 
@@ -23,7 +23,7 @@ final class VirtualNetwork implements AutoCloseable {
         this.machines = machines;
     }
 
-    /** Makes the network; aborts the test where nobody may. */
+    /** Creates the network; aborts the test if that is not permitted. */
     static VirtualNetwork of(int machines) {
         Programs.need("ip", "ip", "/usr/sbin/ip");
         VirtualNetwork network = new VirtualNetwork(machines);
@@ -64,12 +64,12 @@ final class VirtualNetwork implements AutoCloseable {
         return "10.77.0." + (1 + machine);
     }
 
-    /** What comes before a command to run it on a machine. */
+    /** Returns the prefix that runs a command on a machine. */
     List<String> on(int machine) {
         return List.of("ip", "netns", "exec", machine(machine));
     }
 
-    /** What comes before a command to run it beside all machines. */
+    /** Returns the prefix that runs a command on the switch. */
     List<String> onSwitch() {
         return List.of("ip", "netns", "exec", hub());
     }
@@ -82,7 +82,9 @@ final class VirtualNetwork implements AutoCloseable {
         ip("-n " + hub() + " link set cable" + machine + " up");
     }
 
-    /** From now on the machine hears everything, and nobody hears it: it has wrong cards for all others. */
+    /**
+     * Drops a machine's outgoing packets, but not its incoming ones, by giving it wrong MAC addresses for all others.
+     */
     void mute(int machine) {
         others(machine)
                 .forEach(other -> ip("-n " + machine(machine) + " neigh replace " + other
@@ -98,8 +100,8 @@ final class VirtualNetwork implements AutoCloseable {
         return IntStream.rangeClosed(0, machines).filter(i -> i != machine).mapToObj(VirtualNetwork::address);
     }
 
-    private static void ip(String words) {
-        run(List.of(("ip " + words).split(" ", -1)));
+    private static void ip(String args) {
+        run(List.of(("ip " + args).split(" ", -1)));
     }
 
     private static void run(List<String> command) {
@@ -114,7 +116,7 @@ final class VirtualNetwork implements AutoCloseable {
             try {
                 ip("netns del " + namespace);
             } catch (AssertionError e) {
-                // It was not made.
+                // It was never created.
             }
         }
     }

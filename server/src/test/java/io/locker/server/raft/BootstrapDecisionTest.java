@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** As whom a node takes part whose data directory is empty. */
+/** Tests the identity with which a node that has an empty data directory joins. */
 final class BootstrapDecisionTest {
     private static final String SELF = "c:1";
     private static final List<String> NODES = List.of("a:1", "b:1", SELF);
@@ -41,7 +41,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void aLogIsFoundedByThoseWhoWereAllEmptyInTwoRounds() {
+    void aLogIsFoundedWhenAllNodesAreEmptyInTwoRounds() {
         assertThat(founding.evaluateRound(allEmpty(20))).isEmpty();
         assertThat(founding.evaluateRound(allEmpty(21))).isEmpty(); // it lost its directory in between
         assertThat(founding.evaluateRound(round(empty("a:1", 10, NODES)))).isEmpty();
@@ -56,7 +56,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void whoWasSeenByAFounderIsOneToo() {
+    void aNodeSeenByAFounderIsAFounderToo() {
         Map<String, Integer> founders = Map.of("a:1", 10, "b:1", 20, SELF, 30);
         Role role = founding.evaluateRound(round(member("a:1", Activity.FOLLOWS, founders)))
                 .orElseThrow();
@@ -66,7 +66,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void whoseDirectoryWasLostWaitsForALeaderAndIsANewMember() {
+    void aNodeThatLostItsDataWaitsForALeaderAndIsANewMember() {
         Map<String, Integer> founders = Map.of("a:1", 10, "b:1", 20, SELF, 29);
         assertThat(founding.evaluateRound(round(member("a:1", Activity.FOLLOWS, founders), empty("b:1", 21, NODES))))
                 .isEmpty();
@@ -102,7 +102,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void nodesWithOtherSettingsFoundNothingTogether() {
+    void nodesWithDifferentSettingsDoNotFoundALog() {
         Map<String, Optional<PeerDiscoveryResponse>> others =
                 round(empty("a:1", 10, NODES), empty("b:1", 20, List.of("b:1", SELF)));
         assertThat(founding.evaluateRound(others)).isEmpty();
@@ -111,7 +111,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void whoJoinsNodesOfAnEarlierVersionIsKnownByItsNameAlone() {
+    void aNodeThatJoinsAnEarlierVersionIsIdentifiedByName() {
         assertThat(joining.evaluateRound(Map.of())).isEmpty();
         Role role = joining.evaluateRound(Map.of("a:1", Optional.empty())).orElseThrow();
 
@@ -119,7 +119,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void whoJoinsIsANewMemberAlsoWhereItWasOneBefore() {
+    void aJoiningNodeIsANewMemberEvenIfItWasAMemberBefore() {
         Map<String, Optional<PeerDiscoveryResponse>> mixed =
                 new HashMap<>(round(member("a:1", Activity.FOLLOWS, Map.of())));
         mixed.put("b:1", Optional.empty());
@@ -129,7 +129,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void whatIsSaidIsReadAgainAndAnythingElseIsNotUnderstood() {
+    void aStatusIsParsedBackAndOtherTextIsRejected() {
         PeerDiscoveryResponse said = member("[::1]:7422", Activity.LEADS, Map.of("a:1", 10, "[::1]:7422", 20));
         assertThat(PeerDiscoveryResponse.parse(said.text())).contains(said);
         PeerDiscoveryResponse plain = empty(SELF, 30, List.of());

@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps the leader of nodes in this process while the machine is busy or stands still, by a long election timeout.
+ * Keeps the current leader of in-process nodes while the machine is busy or paused, by raising the election timeout.
  * Nodes that started with such a timeout would wait as long for each election that a test wants.
  *
- * <p>SOFAJRaft reads the timeout from a node's options whenever it judges a silence. Its timers and heartbeats keep the
- * intervals with which they started. A pinned leader can still hand over.
+ * <p>SOFAJRaft reads the timeout from a node's options whenever it checks for a silent node. Its timers and heartbeats
+ * keep the intervals with which they started. A pinned leader can still hand over.
  */
 public final class LeaderPin {
     private static final int ELECTION_TIMEOUT_MILLIS = 10_000;
 
     private final Map<Node, Integer> configuredTimeouts = new ConcurrentHashMap<>();
 
-    /** Pins the leader among the nodes that take part now. If it leads no more, releases all and returns false. */
+    /** Pins the leader on all nodes that have joined. If it is no longer the leader, unpins them and returns false. */
     public boolean tryPin(ReplicatedLog leader, List<ReplicatedLog> all) {
         all.forEach(log -> node(log).ifPresent(this::lengthenTimeout));
         boolean leads = node(leader).filter(Node::isLeader).isPresent();
@@ -43,7 +43,7 @@ public final class LeaderPin {
         try {
             return Optional.of(((RaftReplicatedLog) log).node());
         } catch (IllegalStateException e) {
-            return Optional.empty(); // it takes no part yet
+            return Optional.empty(); // the node has not joined yet
         }
     }
 }

@@ -13,16 +13,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that vote, keep a log, stop, and lose their disks, in one thread and from one seed; messages are late, lost and
- * doubled. As whom an empty node takes part is decided by the code that runs in production. What is known to a majority
- * must stay, as long as not all disks were lost.
+ * A seeded, single-threaded simulation of nodes that vote, keep a log, stop, and lose their disks, with delayed, lost
+ * and duplicated messages. The production code decides the identity of an empty node. Committed entries must survive
+ * unless all disks are lost.
  */
 final class LostDiskSimulation {
     private static final int STEPS = 1_200;
 
-    /** What can be planted. */
+    /** The bugs that can be planted. */
     enum Bug {
-        /** An empty node takes part under its name at once. */
+        /** An empty node immediately joins under its old name. */
         EMPTY_NODE_VOTES,
         /** A majority of empty nodes founds a log. */
         MAJORITY_FOUNDS,
@@ -30,10 +30,10 @@ final class LostDiskSimulation {
         SAME_NUMBER
     }
 
-    /** An entry; one that changes the members has the new ones, and the old ones while both have to agree. */
+    /** A log entry. A membership change has the new members, and also the old ones during joint consensus. */
     record Entry(int term, int value, Set<String> members, Set<String> before) {}
 
-    /** A message between members, as the engine names them; what it means depends on its kind. */
+    /** A message between members, named by their SOFAJRaft ids. The meaning of its fields depends on its kind. */
     private record Message(Kind kind, String from, String to, int term, List<Entry> log, int length) {}
 
     private enum Kind {
@@ -43,7 +43,7 @@ final class LostDiskSimulation {
         KEPT
     }
 
-    /** What survives the end of a process. */
+    /** The state that survives a crash. */
     private static final class Disk {
         private NodeIdentity identity;
         private int term;
@@ -104,7 +104,7 @@ final class LostDiskSimulation {
         return new NodeIdentity(name, 1 + random.nextInt(1_000_000), 0, Map.of());
     }
 
-    /** Runs; returns what must not have happened, if it did. */
+    /** Runs the simulation, and returns the violated invariant, if any. */
     Optional<String> run() {
         try {
             for (int step = 0; step < STEPS; step++) {
@@ -151,7 +151,7 @@ final class LostDiskSimulation {
         for (int i = 0; i < 2 && !network.isEmpty(); i++) {
             Message next = network.get(random.nextInt(network.size()));
             if (random.nextInt(10) > 0) {
-                network.remove(next); // else it comes once more
+                network.remove(next); // otherwise the message is delivered again
             }
             deliver(next);
         }
@@ -160,11 +160,11 @@ final class LostDiskSimulation {
     private void lose(String name) {
         disks.put(name, new Disk(fresh(name)));
         if (disks.values().stream().noneMatch(Disk::promised)) {
-            committed.clear(); // nobody has anything any more
+            committed.clear(); // all disks are lost
         }
     }
 
-    // As whom an empty node takes part.
+    // The identity of an empty node.
 
     private void ask(Node node, Disk disk) {
         if (bug == Bug.EMPTY_NODE_VOTES) {
@@ -221,7 +221,7 @@ final class LostDiskSimulation {
         return disk.identity.peer().toString();
     }
 
-    /** The members that count, by the last entry that says it, or those who founded the log. */
+    /** Returns the voting members: those of the last membership entry, or else the founders. */
     private static Entry members(Disk disk) {
         for (int i = disk.log.size() - 1; i >= 0; i--) {
             if (!disk.log.get(i).members().isEmpty()) {
@@ -272,7 +272,7 @@ final class LostDiskSimulation {
         disk.log = List.copyOf(log);
     }
 
-    /** Takes in who has the name of a member and another number, as {@link MembershipChanges} does. */
+    /** Replaces a member by a node with the same name and another number, as {@link MembershipChanges} does. */
     private void replace(Disk disk) {
         Entry members = members(disk);
         if (!members.before().isEmpty()) {

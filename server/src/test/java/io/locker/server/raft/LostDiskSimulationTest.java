@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Votes, logs and lost disks, simulated: what a majority knew stays, whatever single nodes forget. */
+/** Simulates votes, logs and lost disks, and checks that committed entries survive the loss of single nodes' data. */
 @Tag("one-java")
 final class LostDiskSimulationTest {
     private static final int SEEDS = Boolean.getBoolean("test.full") ? 20_000 : 1_000;
 
     @Test
     @DetectsKnownFault("A17")
-    void nothingThatAMajorityKnewIsForgotten() {
+    void noCommittedEntryIsLost() {
         int commits = 0;
         int takenIn = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
@@ -33,7 +33,7 @@ final class LostDiskSimulationTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPlantedMistakeIsFound(Bug bug) {
+    void aPlantedBugIsFound(Bug bug) {
         Optional<String> found = LongStream.range(0, SEEDS)
                 .mapToObj(seed -> new LostDiskSimulation(seed, bug).run())
                 .flatMap(Optional::stream)

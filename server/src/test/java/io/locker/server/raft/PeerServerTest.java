@@ -15,7 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the engine has for a peer when a connection of that peer ends. */
+/** Tests what happens to SOFAJRaft's state for a peer when that peer's connection closes. */
 @Timeout(180)
 final class PeerServerTest {
     private final List<String> told = new CopyOnWriteArrayList<>();
@@ -23,7 +23,7 @@ final class PeerServerTest {
     private final com.alipay.remoting.rpc.RpcServer bolt =
             new com.alipay.remoting.rpc.RpcServer("127.0.0.1", port, true);
 
-    /** Takes entries, and tells what it is told. */
+    /** A processor of entries that records the notifications it receives. */
     private final class Taker extends AppendEntriesRequestProcessor {
         Taker() {
             super(null);
@@ -51,7 +51,7 @@ final class PeerServerTest {
     }
 
     @Test
-    void staysUntilTheServerIsShutDown() throws IOException {
+    void thePeerStateIsKeptUntilShutdown() throws IOException {
         PeerServer server = new PeerServer(bolt, RaftReplicatedLog.peer("127.0.0.1:" + port), caller -> true);
         connectAndLeave(server);
 
@@ -63,7 +63,7 @@ final class PeerServerTest {
     }
 
     @Test
-    void wouldBeThrownAwayByTheEngineAlone() throws IOException {
+    void sofaJRaftsOwnServerWouldDiscardThePeerState() throws IOException {
         BoltRpcServer server = new BoltRpcServer(bolt);
         connectAndLeave(server);
 

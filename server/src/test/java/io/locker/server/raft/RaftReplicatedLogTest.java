@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What one node does by itself. */
+/** Tests a single node's log. */
 @Timeout(180)
 final class RaftReplicatedLogTest {
     private static final Duration ELECTION = Duration.ofMillis(500);
@@ -52,7 +52,7 @@ final class RaftReplicatedLogTest {
     }
 
     @Test
-    void theOthersAreMetBeforeTheFirstVote(@TempDir Path root) throws Exception {
+    void theNodeConnectsToItsPeersBeforeTheFirstElection(@TempDir Path root) throws Exception {
         try (ServerSocket other = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             CompletableFuture<Socket> met = CompletableFuture.supplyAsync(() -> {
                 try {
@@ -73,7 +73,7 @@ final class RaftReplicatedLogTest {
     }
 
     @Test
-    void howItStoodIsSaidAlsoWhenItHasEnded(@TempDir Path root) {
+    void theLastStatusIsAvailableAfterClosing(@TempDir Path root) {
         String self = "127.0.0.1:" + TestServers.freePort();
         RaftReplicatedLog log =
                 RaftReplicatedLog.open(new RaftSettings(root, self, "127.0.0.1", List.of(self), ELECTION), new Idle());

@@ -17,7 +17,7 @@ import org.rocksdb.WALRecoveryMode;
 
 final class RocksSettingsTest {
 
-    /** A process in which a second thread comes while the first is held up in loading the library. */
+    /** A process in which a second thread applies the settings while the first is still loading the library. */
     static final class TwoThreads {
         private TwoThreads() {}
 

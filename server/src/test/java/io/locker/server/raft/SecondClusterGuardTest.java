@@ -68,7 +68,7 @@ final class SecondClusterGuardTest {
     }
 
     @Test
-    void aLeaderThatCountsItStopsItUntilTheFileIsDeleted() throws IOException {
+    void aLeaderThatCountsTheNodeStopsItUntilTheFileIsDeleted() throws IOException {
         callerSays(Activity.LEADS, "locker", 20, SELF, "b:1:20", "c:1:30");
 
         assertThat(start().admits(CALLER)).isFalse();
@@ -81,7 +81,7 @@ final class SecondClusterGuardTest {
     }
 
     @Test
-    void aClusterThatGrewFromARestoredNodeStopsIt() {
+    void aClusterThatGrewFromARestoredNodeStopsTheNode() {
         callerSays(Activity.LEADS, "second", 20, SELF, "b:1:20", "c:1:30");
 
         assertThat(start().admits(CALLER)).isFalse();
@@ -109,19 +109,19 @@ final class SecondClusterGuardTest {
     }
 
     @Test
-    void aLeaderThatTriesToAddItIsOnlyRefused() {
+    void aLeaderThatTriesToAddTheNodeIsOnlyRefused() {
         callerSays(Activity.LEADS, "locker", 0, CALLER);
         assertOnlyRefused();
     }
 
     @Test
-    void aRestoreThatNamesItIsOnlyRefused() {
+    void aRestoredClusterThatListsTheNodeIsOnlyRefused() {
         callerSays(Activity.LEADS, "second", 0, SELF, CALLER, "c:1");
         assertOnlyRefused();
     }
 
     @Test
-    void aNodeThatCannotSayHowItStandsIsOnlyRefused() {
+    void aCallerThatCannotReportItsStatusIsOnlyRefused() {
         answer = CompletableFuture.completedFuture(Optional.empty());
         assertOnlyRefused();
     }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot that cannot be written is told to the engine, which waits for it before it begins another one. */
+/** Tests that a failed snapshot is reported to SOFAJRaft, which otherwise waits for it and never starts another. */
 final class SnapshotFaultTest {
     @TempDir
     Path directory;
@@ -21,7 +21,7 @@ final class SnapshotFaultTest {
     }
 
     @Test
-    void aDiskThatIsFullIsTold() {
+    void aFullDiskIsReported() {
         Status status = write(out -> {
             throw new IOException("No space left on device");
         });
@@ -33,7 +33,7 @@ final class SnapshotFaultTest {
     }
 
     @Test
-    void anErrorOfTheMachineIsTold() {
+    void anErrorFromTheStateMachineIsReported() {
         Status status = write(out -> {
             throw new StackOverflowError();
         });

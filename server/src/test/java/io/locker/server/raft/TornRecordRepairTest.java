@@ -27,11 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a loss of power does to the files of a log, and what a node makes of it. */
+/** Tests how a node recovers its log files after a power loss. */
 @Timeout(120)
 final class TornRecordRepairTest {
     private static final Duration ELECTION = Duration.ofMillis(200);
-    /** Longer than a block of the file, so that the record has several pieces. */
+    /** Longer than a block of the file, so that the record has several fragments. */
     private static final int LONG = 100_000;
 
     @TempDir
@@ -41,7 +41,7 @@ final class TornRecordRepairTest {
     private long before;
     private long after;
 
-    /** What the disk has of a record that was being written. */
+    /** The possible remnants of a record that was being written. */
     enum Torn {
         NOT_ALL_OF_IT {
             @Override
@@ -79,7 +79,7 @@ final class TornRecordRepairTest {
         abstract void tear(RandomAccessFile file, long from, long to) throws IOException;
     }
 
-    /** Notes what is applied. */
+    /** Records the applied entries. */
     private static final class Notes implements LogStateMachine {
         private final List<String> applied = new CopyOnWriteArrayList<>();
         private volatile long term;
@@ -119,7 +119,7 @@ final class TornRecordRepairTest {
         return log;
     }
 
-    /** Three entries are confirmed; the fourth one is what tests take for one that was being written. */
+    /** Writes three acknowledged entries, and a fourth that the tests treat as being written during the power loss. */
     @BeforeEach
     void write() throws IOException {
         Notes notes = new Notes();
@@ -139,7 +139,7 @@ final class TornRecordRepairTest {
         Await.until("the entry is applied", () -> notes.applied.contains(entry));
     }
 
-    /** The file into which is written. */
+    /** Returns the current write-ahead log file. */
     private Path file() throws IOException {
         try (Stream<Path> files = Files.list(root.resolve("log"))) {
             return files.filter(file -> file.toString().endsWith(".log"))
@@ -155,7 +155,7 @@ final class TornRecordRepairTest {
 
     @ParameterizedTest
     @EnumSource
-    void whatWasBeingWrittenIsLeftOutAndAllThatWasConfirmedIsThere(Torn torn) throws IOException {
+    void aTornRecordIsDroppedAndAcknowledgedEntriesAreKept(Torn torn) throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(file().toFile(), "rw")) {
             torn.tear(file, before, after);
         }
@@ -172,7 +172,7 @@ final class TornRecordRepairTest {
     }
 
     @Test
-    void whatStandsBehindTheLastRecordTakesNothingAway() throws IOException {
+    void garbageAfterTheLastRecordLosesNoEntry() throws IOException {
         try (RandomAccessFile file = new RandomAccessFile(file().toFile(), "rw")) {
             byte[] any = new byte[5_000];
             Arrays.fill(any, (byte) 0x5a);
@@ -185,10 +185,10 @@ final class TornRecordRepairTest {
         assertThat(notes.applied).hasSize(4);
     }
 
-    /** The engine alone would open such a log, and leave out this record and all that follow. */
+    /** SOFAJRaft alone would open such a log, and drop this record and all later ones. */
     @ParameterizedTest
     @EnumSource
-    void aLogThatIsDamagedWhereItWasConfirmedIsRefused(Damage damage) throws IOException {
+    void aLogWithADamagedAcknowledgedRecordIsRefused(Damage damage) throws IOException {
         long at;
         Notes notes = new Notes();
         try (RaftReplicatedLog log = open(notes)) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator is told who knows the address of one node. */
+/** Tests cluster administration by an operator who knows the address of only one node. */
 @Timeout(240)
 final class ClusterAdministrationTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);

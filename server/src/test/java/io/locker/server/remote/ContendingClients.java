@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Clients that take one lock by turns, whatever happens to the server, and note every hold and what the resource saw.
+ * Clients that contend for one lock while the server suffers faults, and record every hold and what the resource saw.
  */
 public final class ContendingClients implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -40,7 +40,7 @@ public final class ContendingClients implements AutoCloseable {
     private final List<Locker> lockers = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** Starts so many clients, each with a connection and a thread of its own. */
+    /** Starts the given number of clients, each with its own connection and thread. */
     public static ContendingClients start(int clients, Supplier<Locker> opener) {
         ContendingClients turns = new ContendingClients();
         for (int i = 0; i < clients; i++) {
@@ -53,7 +53,7 @@ public final class ContendingClients implements AutoCloseable {
         return turns;
     }
 
-    /** Checks how long nobody held the lock after each harm. */
+    /** Checks how long the lock was unavailable after each fault. */
     public static void healedInTime(List<Duration> took) {
         if (took.stream().anyMatch(time -> time.compareTo(HEALED) >= 0)) {
             throw new Await.OutOfTime("Nobody held the lock for too long. took=" + took + " atMost=" + HEALED, null);
@@ -80,7 +80,7 @@ public final class ContendingClients implements AutoCloseable {
         }
     }
 
-    /** Waits until the lock was held so many times more; returns how long that took, without pauses of the machine. */
+    /** Waits for the given number of further holds; returns how long that took, excluding pauses of the machine. */
     public Duration awaitMore(int count) {
         long began = System.nanoTime();
         int target = holds.size() + count;
@@ -93,7 +93,7 @@ public final class ContendingClients implements AutoCloseable {
         return holds.size();
     }
 
-    /** Stops the clients and checks what they saw: one at a time, and tokens that rise. */
+    /** Stops the clients, and checks that there was one holder at a time and that tokens increased. */
     public void stopAndCheck() throws InterruptedException {
         over.set(true);
         for (Thread thread : threads) {

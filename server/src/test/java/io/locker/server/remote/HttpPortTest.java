@@ -25,14 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients that name the ports for HTTP. */
+/** Tests gRPC clients that are given the HTTP ports. */
 @Timeout(180)
 final class HttpPortTest {
     @TempDir
     private Path root;
 
     @Test
-    void clientsOfThePortsForHttpFindTheNodeThatServesAndFollowIt() throws InterruptedException {
+    void clientsGivenTheHttpPortsFindAndFollowTheLeader() throws InterruptedException {
         LockerOptions patient = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
         try (TestCluster cluster = TestCluster.start(root, 3);
                 Locker locker = Locker.open(cluster.httpUri(), patient);
@@ -72,7 +72,7 @@ final class HttpPortTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0", "99999", "-1", "7420 7421", "here"})
-    void anotherServerOfHttpIsStillNone(String port) throws IOException {
+    void anUnrelatedHttpServerIsNotMistakenForANode(String port) throws IOException {
         HttpServer other = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         other.createContext("/livez", exchange -> {
             exchange.getResponseHeaders().add("Locker-Grpc-Port", port);

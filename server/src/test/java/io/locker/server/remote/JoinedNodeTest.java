@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that was taken in later, and of whose ports for clients the settings of the others say nothing. */
+/** Tests a node that was added later, and whose client ports are not in the other nodes' settings. */
 @Timeout(120)
 final class JoinedNodeTest {
     private static final Duration SOON = Duration.ofSeconds(40);
@@ -34,7 +34,7 @@ final class JoinedNodeTest {
     private Path root;
 
     @Test
-    void clientsThatKnowOnlyTheFirstAreLedToIt() throws Exception {
+    void clientsThatKnowOnlyTheFirstNodeFindTheAddedOne() throws Exception {
         LockerOptions patient = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
         ServerConfig joining = ServerConfig.joining(root.resolve("joined"), joined, List.of(first, joined));
         try (LockerServer old = LockerServer.start(ServerConfig.alone(root.resolve("first"), first))) {
@@ -60,9 +60,9 @@ final class JoinedNodeTest {
     }
 
     private String cluster(NodeAddress node) {
-        HttpRequest question = HttpRequest.newBuilder(URI.create("http://" + node.http() + "/v1/cluster"))
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + node.http() + "/v1/cluster"))
                 .build();
-        return http.sendAsync(question, HttpResponse.BodyHandlers.ofString())
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
                 .join()
                 .body();
     }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Which node is asked, and what is said when none serves. */
+/** Tests how a client finds the leader, and what it reports if no node serves. */
 @Isolated("it measures how long a client looks for a leader")
 @Tag("one-java")
 final class LeaderFinderTest {
@@ -51,7 +51,7 @@ final class LeaderFinderTest {
     private void answers(ServiceConnector service) {
         ServiceConnection connection = service.connect(listener);
         connection.send(List.of(new ExecuteCommand(1, new Command.Heartbeat("s"))));
-        assertThat(listener.word(0)).isNotNull();
+        assertThat(listener.message(0)).isNotNull();
     }
 
     private static void refused(String address, String sentence) {
@@ -61,7 +61,7 @@ final class LeaderFinderTest {
     }
 
     @Test
-    void aNodeThatIsDownIsPassedOver() {
+    void aNodeThatIsDownIsSkipped() {
         try (ServiceConnector service =
                 RemoteTestSupport.open(RemoteTestSupport.at(TestServers.freePort(), endpoint.port()))) {
             answers(service);
@@ -69,7 +69,7 @@ final class LeaderFinderTest {
     }
 
     @Test
-    void aNodeThatDoesNotAnswerIsPassedOver() {
+    void aNodeThatDoesNotRespondIsSkipped() {
         try (FaultProxy proxy = new FaultProxy(otherEndpoint.port())) {
             proxy.freeze();
             String address = RemoteTestSupport.at(proxy.port(), endpoint.port());
@@ -91,10 +91,10 @@ final class LeaderFinderTest {
         }
     }
 
-    /** As a follower does whose file of tokens is out of date. */
+    /** A follower with an outdated token file behaves like this. */
     @Test
-    void oneNodeThatRefusesTheUserIsPassedOver() {
-        core.atTheDoor(sink -> {
+    void aSingleNodeThatRefusesTheUserIsSkipped() {
+        core.onConnect(sink -> {
             throw new NotPermittedException("You are not known.", null);
         });
         try (ServiceConnector service =
@@ -104,8 +104,8 @@ final class LeaderFinderTest {
     }
 
     @Test
-    void theLeaderThatIsNamedIsFollowed() {
-        core.atTheDoor(sink -> sink.end(
+    void aRedirectToTheLeaderIsFollowed() {
+        core.onConnect(sink -> sink.end(
                 new BackendUnavailableException("Another node leads.", null),
                 Optional.of("127.0.0.1:" + otherEndpoint.port())));
         try (ServiceConnector service = RemoteTestSupport.open(RemoteTestSupport.at(endpoint.port()))) {
@@ -117,7 +117,7 @@ final class LeaderFinderTest {
 
     @Test
     void theNodeThatServedLastIsAskedFirst() {
-        core.atTheDoor(sink -> sink.end(
+        core.onConnect(sink -> sink.end(
                 new BackendUnavailableException("Another node leads.", null),
                 Optional.of("127.0.0.1:" + otherEndpoint.port())));
         try (ServiceConnector service = RemoteTestSupport.open(RemoteTestSupport.at(endpoint.port()))) {
@@ -135,10 +135,10 @@ final class LeaderFinderTest {
     }
 
     @Test
-    void whoIsSentRoundInCirclesComesToAnEnd() {
-        core.atTheDoor(sink -> sink.end(
+    void aRedirectLoopEnds() {
+        core.onConnect(sink -> sink.end(
                 new BackendUnavailableException("Not I.", null), Optional.of("127.0.0.1:" + otherEndpoint.port())));
-        other.atTheDoor(sink ->
+        other.onConnect(sink ->
                 sink.end(new BackendUnavailableException("Nor I.", null), Optional.of("127.0.0.1:" + endpoint.port())));
 
         refused(
@@ -147,8 +147,8 @@ final class LeaderFinderTest {
     }
 
     @Test
-    void aLeaderThatIsNamedBadlyIsNotFollowed() {
-        core.atTheDoor(
+    void aMalformedRedirectIsNotFollowed() {
+        core.onConnect(
                 sink -> sink.end(new BackendUnavailableException("Not I.", null), Optional.of("http://leader/")));
 
         refused(
@@ -171,12 +171,14 @@ final class LeaderFinderTest {
 
     @Nested
     class WhileNobodyLeads {
-        /** Less than a node that is asked by a client with this timeout holds it. */
+        /** The length of the election; shorter than a node lets a client with this timeout wait. */
         private static final Duration CHOICE = Duration.ofMillis(300);
 
         private final long begin = System.nanoTime();
 
-        /** Opens a place while the nodes choose; fails if the machine stood still for longer than a client is held. */
+        /**
+         * Opens a backend during an election; fails if the machine paused for longer than a node lets a client wait.
+         */
         private ServiceConnector opened(String address, Runnable chosen) throws ExecutionException {
             CompletableFuture<ServiceConnector> opened =
                     CompletableFuture.supplyAsync(() -> RemoteTestSupport.open(address, RemoteTestSupport.TIMEOUT));
@@ -192,7 +194,7 @@ final class LeaderFinderTest {
         }
 
         @Test
-        void theNodeHoldsTheClientUntilItServes() throws ExecutionException {
+        void theClientWaitsAtANodeUntilThatNodeServes() throws ExecutionException {
             core.choose();
             try (ServiceConnector service =
                     opened(RemoteTestSupport.at(endpoint.port()), () -> core.chosen(sink -> {}))) {
@@ -203,7 +205,7 @@ final class LeaderFinderTest {
         }
 
         @Test
-        void theNodeHoldsTheClientUntilItKnowsWhoServes() throws ExecutionException {
+        void theClientWaitsAtANodeUntilTheLeaderIsKnown() throws ExecutionException {
             core.choose();
             Runnable chosen = () -> core.chosen(sink -> {
                 throw new NotServingException(
@@ -219,16 +221,16 @@ final class LeaderFinderTest {
 
         @Test
         void aNodeThatRefusesTheUserDoesNotEndTheSearch() throws ExecutionException {
-            other.atTheDoor(sink -> {
+            other.onConnect(sink -> {
                 throw new NotPermittedException("You are not known.", null);
             });
-            core.atTheDoor(sink -> sink.end(new BackendUnavailableException("Not yet.", null), Optional.empty()));
+            core.onConnect(sink -> sink.end(new BackendUnavailableException("Not yet.", null), Optional.empty()));
             String both = RemoteTestSupport.at(otherEndpoint.port(), endpoint.port());
             CompletableFuture<ServiceConnector> opened =
                     CompletableFuture.supplyAsync(() -> RemoteTestSupport.open(both, Duration.ofMinutes(1)));
             Await.until("the third round", () -> core.guests().size() >= 3);
 
-            core.atTheDoor(sink -> {});
+            core.onConnect(sink -> {});
 
             try (ServiceConnector service = Await.get(opened)) {
                 answers(service);
@@ -236,7 +238,7 @@ final class LeaderFinderTest {
         }
 
         @Test
-        void whoHasLittleTimeHearsThatNobodyLeads() {
+        void aClientWithAShortTimeoutIsToldThatThereIsNoLeader() {
             core.choose();
 
             Throwable why = catchThrowable(() -> RemoteTestSupport.open(RemoteTestSupport.at(endpoint.port()), CHOICE));
@@ -250,7 +252,7 @@ final class LeaderFinderTest {
         }
 
         @Test
-        void whoIsHeldLongestAsksTheNextNode() {
+        void afterTheMaximumWaitTheClientTriesTheNextNode() {
             core.choose();
             String both = RemoteTestSupport.at(endpoint.port(), otherEndpoint.port());
             try (ServiceConnector service = RemoteTestSupport.open(both)) {
@@ -261,7 +263,7 @@ final class LeaderFinderTest {
         }
 
         @Test
-        void aNodeThatStopsHoldsNobody() {
+        void aStoppingNodeReleasesItsWaitingClients() {
             core.choose();
             CompletableFuture<ServiceConnector> opened =
                     CompletableFuture.supplyAsync(() -> RemoteTestSupport.open(RemoteTestSupport.at(endpoint.port())));
@@ -277,25 +279,25 @@ final class LeaderFinderTest {
     }
 
     @Nested
-    class WhatIsSaid {
+    class ErrorMessages {
 
         @Test
-        void whenNobodyListens() {
+        void aClosedPortIsReported() {
             refused(
                     RemoteTestSupport.at(TestServers.freePort()),
                     "The Locker server cannot be reached. address=127.0.0.1:");
         }
 
         @Test
-        void whenNobodyKnowsTheHost() {
+        void anUnknownHostIsReported() {
             refused(
                     "locker://nowhere.invalid",
                     "The Locker server cannot be reached. address=nowhere.invalid:7420 detail=");
         }
 
         @Test
-        void whenTheClientIsNotLetIn() {
-            core.atTheDoor(sink -> {
+        void aRefusalOfTheClientIsReported() {
+            core.onConnect(sink -> {
                 throw new NotPermittedException("You are not known.", null);
             });
 
@@ -305,7 +307,7 @@ final class LeaderFinderTest {
         }
 
         @Test
-        void whenItIsAnotherServer() throws IOException {
+        void anotherKindOfServerIsReported() throws IOException {
             try (ServerSocket socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
                 CompletableFuture<?> unused = CompletableFuture.runAsync(() -> answerAsHttp(socket));
 
@@ -339,7 +341,7 @@ final class LeaderFinderTest {
         }
 
         @Test
-        void aBackendHasFewThatEndWithIt() {
+        void aBackendUsesFewThreadsAndEndsThemWhenClosed() {
             try (ServiceConnector service = RemoteTestSupport.open(RemoteTestSupport.at(endpoint.port()))) {
                 answers(service);
 
@@ -349,7 +351,7 @@ final class LeaderFinderTest {
         }
 
         @Test
-        void aBackendThatCannotBeOpenedLeavesNoneBehind() {
+        void aBackendThatFailsToOpenLeavesNoThreads() {
             refused(RemoteTestSupport.at(TestServers.freePort()), "The Locker server cannot be reached.");
 
             Await.until("all have ended", () -> more().isEmpty());

@@ -7,14 +7,14 @@ import io.locker.testkit.Await;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Keeps what it hears. */
+/** A listener that records the messages it receives. */
 final class RecordingServiceListener implements ServiceConnector.ServiceListener {
-    private final List<ServiceMessage> words = new CopyOnWriteArrayList<>();
+    private final List<ServiceMessage> messages = new CopyOnWriteArrayList<>();
     private final List<BackendUnavailableException> ends = new CopyOnWriteArrayList<>();
 
     @Override
     public void heard(List<ServiceMessage> said) {
-        words.addAll(said);
+        messages.addAll(said);
     }
 
     @Override
@@ -22,17 +22,17 @@ final class RecordingServiceListener implements ServiceConnector.ServiceListener
         ends.add(why);
     }
 
-    List<ServiceMessage> words() {
-        return words;
+    List<ServiceMessage> messages() {
+        return messages;
     }
 
     List<BackendUnavailableException> ends() {
         return ends;
     }
 
-    ServiceMessage word(int index) {
-        Await.until("word " + index + " comes", () -> words.size() > index);
-        return words.get(index);
+    ServiceMessage message(int index) {
+        Await.until("word " + index + " comes", () -> messages.size() > index);
+        return messages.get(index);
     }
 
     BackendUnavailableException end() {

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * How many calls a second go there and back over one connection to a core that answers at once: what the wire costs.
- * Started by hand: {@code RemoteConnectionBenchmark [ROUNDS]}.
+ * Measures the cost of the transport: the round trips per second over one connection to a core that responds
+ * immediately. Run it manually as {@code RemoteConnectionBenchmark [ROUNDS]}.
  */
 final class RemoteConnectionBenchmark {
     private static final String SESSION = "6f1c2c1e-52a4-4be4-a4a9-7a4f0b0d8d11";
@@ -69,7 +69,7 @@ final class RemoteConnectionBenchmark {
                         true));
     }
 
-    /** So many calls outstanding, for a while. */
+    /** One timed round with a fixed number of outstanding calls. */
     private static final class Round implements ServiceConnector.ServiceListener {
         private final int outstanding;
         private final long[] sentAt;
@@ -112,17 +112,17 @@ final class RemoteConnectionBenchmark {
         }
 
         @Override
-        public void heard(List<ServiceMessage> words) {
+        public void heard(List<ServiceMessage> messages) {
             long now = System.nanoTime();
-            if (now - begin > ROUND_NANOS || answered + words.size() >= took.length) {
+            if (now - begin > ROUND_NANOS || answered + messages.size() >= took.length) {
                 end = now;
                 over.countDown();
                 return;
             }
-            for (ServiceMessage word : words) {
-                took[answered++] = now - sentAt[(int) (((ServiceMessage.Response) word).id() % sentAt.length)];
+            for (ServiceMessage message : messages) {
+                took[answered++] = now - sentAt[(int) (((ServiceMessage.Response) message).id() % sentAt.length)];
             }
-            send(words.size());
+            send(messages.size());
         }
 
         @Override
@@ -131,7 +131,7 @@ final class RemoteConnectionBenchmark {
         }
     }
 
-    /** A connection before there is one. */
+    /** A placeholder until the connection is open. */
     private static final class Nothing implements ServiceConnector.ServiceConnection {
         @Override
         public void send(List<ServiceCall> calls) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** A connection over a real network, to a core that does as it is told. */
+/** Tests a connection over a real network to a scripted server. */
 final class RemoteConnectionTest {
     private final ScriptedServer core = new ScriptedServer();
     private final GrpcEndpoint endpoint = core.serve();
@@ -65,8 +65,8 @@ final class RemoteConnectionTest {
                 connection.send(List.of(beat(id), beat(id + 1)));
             }
 
-            assertThat(listener.word(999)).isNotNull();
-            assertThat(listener.words().stream().map(word -> ((Response) word).id()))
+            assertThat(listener.message(999)).isNotNull();
+            assertThat(listener.messages().stream().map(message -> ((Response) message).id()))
                     .containsExactlyElementsOf(
                             LongStream.rangeClosed(1, 1_000).boxed().toList());
         }
@@ -97,7 +97,7 @@ final class RemoteConnectionTest {
                 thread.join();
             }
 
-            assertThat(listener.word(3_999)).isNotNull();
+            assertThat(listener.message(3_999)).isNotNull();
             assertThat(core.lastGuest().heard()).hasSize(4_000);
         }
     }
@@ -110,11 +110,11 @@ final class RemoteConnectionTest {
         try (ServiceConnector service = open()) {
             ServiceConnection connection = service.connect(new ServiceConnector.ServiceListener() {
                 @Override
-                public void heard(List<ServiceMessage> words) {
+                public void heard(List<ServiceMessage> messages) {
                     if (busy.complete(null)) {
                         free.join();
                     } else {
-                        answers.complete(words);
+                        answers.complete(messages);
                     }
                 }
 
@@ -134,31 +134,31 @@ final class RemoteConnectionTest {
     }
 
     @Test
-    void whatHappensIsHeardWithoutACall() {
+    void eventsArriveWithoutACall() {
         try (ServiceConnector service = open()) {
             ServiceConnection unused = service.connect(listener);
-            ServiceMessage word =
+            ServiceMessage message =
                     new ServiceMessage.SessionEvent(new Event.Contended(new LockName("a"), new ClaimId("s", 1)), null);
-            core.lastGuest().sink().deliver(List.of(word));
+            core.lastGuest().sink().deliver(List.of(message));
 
-            assertThat(listener.word(0)).isEqualTo(word);
+            assertThat(listener.message(0)).isEqualTo(message);
         }
     }
 
     @Test
-    void whatIsNoBusinessOfAClientIsRefused() {
+    void anInternalCommandIsRefused() {
         try (ServiceConnector service = open()) {
             ServiceConnection connection = service.connect(listener);
             connection.send(List.of(new ExecuteCommand(1, new Command.Tick()), beat(2)));
 
-            assertThat(((ServiceMessage.Failed) listener.word(0)).why()).isInstanceOf(NotPermittedException.class);
-            assertThat(((Response) listener.word(1)).id()).isEqualTo(2);
+            assertThat(((ServiceMessage.Failed) listener.message(0)).why()).isInstanceOf(NotPermittedException.class);
+            assertThat(((Response) listener.message(1)).id()).isEqualTo(2);
             assertThat(core.lastGuest().heard()).containsExactly(beat(2));
         }
     }
 
     @Test
-    void whatIsLargerThanAFrameIsRefusedAndNothingElse() {
+    void onlyTheCallThatExceedsAFrameIsRefused() {
         try (ServiceConnector service = open()) {
             ServiceConnection connection = service.connect(listener);
             Map<ClaimId, String> results = new TreeMap<>();
@@ -169,18 +169,18 @@ final class RemoteConnectionTest {
             connection.send(List.of(
                     new ExecuteCommand(1, new Command.Settle(request, new ClaimId("s", 1), results)), beat(2)));
 
-            assertThat(listener.word(1)).isNotNull();
-            assertThat(listener.words())
-                    .anySatisfy(word -> assertThat(((ServiceMessage.Failed) word).why())
+            assertThat(listener.message(1)).isNotNull();
+            assertThat(listener.messages())
+                    .anySatisfy(message -> assertThat(((ServiceMessage.Failed) message).why())
                             .isInstanceOf(LimitReachedException.class)
                             .hasMessageStartingWith("The request is larger than the server accepts. bytes=12"));
-            assertThat(listener.words()).contains(new ServiceMessage.CommandExecuted(2, Reply.DONE, null));
+            assertThat(listener.messages()).contains(new ServiceMessage.CommandExecuted(2, Reply.DONE, null));
             assertThat(listener.ends()).isEmpty();
         }
     }
 
     @Test
-    void moreThanAFrameGoesInSeveral() {
+    void callsThatExceedOneFrameAreSentInSeveral() {
         try (ServiceConnector service = open()) {
             ServiceConnection connection = service.connect(listener);
             List<ServiceCall> calls = new ArrayList<>();
@@ -191,16 +191,16 @@ final class RemoteConnectionTest {
             }
             connection.send(calls);
 
-            assertThat(listener.word(99)).isNotNull();
+            assertThat(listener.message(99)).isNotNull();
             assertThat(listener.ends()).isEmpty();
         }
     }
 
     @Nested
-    class TheEnd {
+    class Ending {
 
         @Test
-        void isToldOnceWhenTheServiceEndsIt() {
+        void theListenerIsToldOnceWhenTheServerEndsTheConnection() {
             try (ServiceConnector service = open()) {
                 ServiceConnection connection = service.connect(listener);
                 core.lastGuest().sink().end(new BackendUnavailableException("Enough.", null), Optional.empty());
@@ -215,11 +215,11 @@ final class RemoteConnectionTest {
                     Duration.ofMillis(100),
                     "it was told once",
                     () -> listener.ends().size() == 1);
-            assertThat(listener.words()).isEmpty();
+            assertThat(listener.messages()).isEmpty();
         }
 
         @Test
-        void isToldWhenTheConnectionIsCut() {
+        void theListenerIsToldWhenTheConnectionIsCut() {
             try (ServiceConnector service = open()) {
                 ServiceConnection unused = service.connect(listener);
                 proxy.cut();
@@ -230,7 +230,7 @@ final class RemoteConnectionTest {
         }
 
         @Test
-        void isToldWhenTheBackendIsClosed() {
+        void theListenerIsToldWhenTheBackendIsClosed() {
             ServiceConnector service = open();
             ServiceConnection unused = service.connect(listener);
             service.close();
@@ -239,7 +239,7 @@ final class RemoteConnectionTest {
         }
 
         @Test
-        void isNotToldToWhoeverClosesTheLine() {
+        void theListenerIsNotToldWhenTheCallerClosesTheConnection() {
             try (ServiceConnector service = open()) {
                 ServiceConnection connection = service.connect(listener);
                 connection.close();
@@ -253,7 +253,7 @@ final class RemoteConnectionTest {
         }
 
         @Test
-        void nothingIsHeardAfterTheLineWasClosed() {
+        void noMessageArrivesAfterTheConnectionIsClosed() {
             try (ServiceConnector service = open()) {
                 for (int round = 0; round < 20; round++) {
                     RecordingServiceListener own = new RecordingServiceListener();
@@ -262,25 +262,25 @@ final class RemoteConnectionTest {
                             .mapToObj(RemoteConnectionTest::beat)
                             .toList());
                     connection.close();
-                    int heard = own.words().size();
+                    int heard = own.messages().size();
                     Await.always(
                             Duration.ofMillis(5),
                             "nothing more",
-                            () -> own.words().size() == heard);
+                            () -> own.messages().size() == heard);
                 }
             }
         }
 
         @Test
-        void theEarItselfMayCloseTheLine() {
+        void theListenerItselfMayCloseTheConnection() {
             try (ServiceConnector service = open()) {
                 CompletableFuture<ServiceConnection> connection = new CompletableFuture<>();
                 RecordingServiceListener after = new RecordingServiceListener();
                 boolean unused = connection.complete(service.connect(new ServiceConnector.ServiceListener() {
                     @Override
-                    public void heard(List<ServiceMessage> words) {
+                    public void heard(List<ServiceMessage> messages) {
                         connection.join().close();
-                        after.heard(words);
+                        after.heard(messages);
                     }
 
                     @Override
@@ -290,7 +290,7 @@ final class RemoteConnectionTest {
                 }));
                 connection.join().send(List.of(beat(1)));
 
-                assertThat(after.word(0)).isNotNull();
+                assertThat(after.message(0)).isNotNull();
                 Await.until("the engine hears of it", () -> core.lastGuest().timesClosed() == 1);
                 assertThat(after.ends()).isEmpty();
             }
@@ -301,12 +301,12 @@ final class RemoteConnectionTest {
     class Silence {
 
         @Test
-        void aConnectionThatIsGoneWithoutAWordIsNoticedWithinTheLease() {
+        void aSilentlyLostConnectionIsDetectedWithinTheLease() {
             Duration lease = Duration.ofSeconds(2);
             try (ServiceConnector service = open()) {
                 ServiceConnection connection = service.connect(listener);
                 connection.send(List.of(opening(1, lease)));
-                assertThat(listener.word(0)).isNotNull();
+                assertThat(listener.message(0)).isNotNull();
                 proxy.freeze();
                 long begin = System.nanoTime();
 
@@ -317,7 +317,7 @@ final class RemoteConnectionTest {
         }
 
         @Test
-        void aNodeThatSaysNothingIsNotDead() {
+        void aNodeThatAnswersOnlyPingsKeepsItsConnection() {
             Duration lease = Duration.ofSeconds(2);
             try (ServiceConnector service = open()) {
                 core.answer(call -> call.id() == 1 ? new ServiceMessage.CommandExecuted(1, Reply.DONE, null) : null);
@@ -333,23 +333,23 @@ final class RemoteConnectionTest {
         }
 
         @Test
-        void aShortSilenceIsNoEnd() {
+        void aShortSilenceDoesNotEndTheConnection() {
             try (ServiceConnector service = open()) {
                 ServiceConnection connection = service.connect(listener);
                 connection.send(List.of(opening(1, Duration.ofSeconds(4))));
-                assertThat(listener.word(0)).isNotNull();
+                assertThat(listener.message(0)).isNotNull();
                 proxy.freeze();
                 connection.send(List.of(beat(2)));
                 Await.letPass(Duration.ofMillis(700));
                 proxy.thaw();
 
-                assertThat(((Response) listener.word(1)).id()).isEqualTo(2);
+                assertThat(((Response) listener.message(1)).id()).isEqualTo(2);
                 assertThat(listener.ends()).isEmpty();
             }
         }
 
         @Test
-        void whoSendsIsNotHeldUpByAServerThatTakesNothing() {
+        void sendingDoesNotBlockWhenTheServerStopsReading() {
             try (ServiceConnector service = open()) {
                 ServiceConnection connection = service.connect(listener);
                 proxy.freeze();

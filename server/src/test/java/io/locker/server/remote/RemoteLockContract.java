@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** The suite that every backend passes, on a node of the server that lives as long as the suite. */
+/** The lock contract on a server node that is shared by the whole suite. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 abstract class RemoteLockContract extends LockContract {
@@ -34,7 +34,7 @@ abstract class RemoteLockContract extends LockContract {
         return new Subject(cluster);
     }
 
-    /** The server, as clients reach it, also from other processes. */
+    /** The server as seen by clients, including those in other processes. */
     private static final class Subject extends ServiceLockSubject {
         private final TestCluster cluster;
 

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Locks over a connection that is lost and found again. */
+/** Tests locks over a connection that is lost and re-established. */
 @Tag("one-java")
 @Execution(ExecutionMode.CONCURRENT)
 final class RemoteReconnectTest {
-    /** Two thirds of it, as heartbeats come each third, are longer than a busy machine stands still. */
+    /** Heartbeats are sent every third of this lease, and the other two thirds outlast a pause of a busy machine. */
     private static final Duration LEASE = Duration.ofSeconds(10);
 
-    /** Long enough to see a hold end whose session nobody has kept. */
+    /** Long enough for a hold to end if its session gets no heartbeats. */
     private static final Duration PAST_THE_LEASE = LEASE.plusSeconds(1);
 
     private static final Duration LONG = Duration.ofSeconds(30);
@@ -60,7 +60,7 @@ final class RemoteReconnectTest {
     }
 
     @Test
-    void aHoldOutlivesAConnectionThatIsCutOrGoneWithoutAWord() throws Exception {
+    void aHoldSurvivesAConnectionThatIsCutOrSilentlyLost() throws Exception {
         try (FaultProxy silent = new FaultProxy(cluster.port(0));
                 Locker one = open(proxy.port(), LEASE);
                 Locker other = open(silent.port(), LEASE)) {
@@ -79,7 +79,7 @@ final class RemoteReconnectTest {
     }
 
     @Test
-    void whoWaitsIsGrantedThoughTheWordWasLost() throws Exception {
+    void aWaiterGetsTheLockEvenIfTheGrantMessageIsLost() throws Exception {
         try (Locker holder = open(cluster.port(0), LONG);
                 Locker waiter = open(proxy.port(), LONG)) {
             Hold first = holder.lock("a").acquire();
@@ -97,7 +97,7 @@ final class RemoteReconnectTest {
     }
 
     @Test
-    void whoIsCutOffPastTheLeaseIsToldAndMayBeginAnew() throws Exception {
+    void aClientCutOffPastItsLeaseIsToldAndCanAcquireAgain() throws Exception {
         try (Locker locker = open(proxy.port(), Duration.ofSeconds(1))) {
             Hold hold = locker.lock("a").acquire();
             proxy.freeze();
@@ -119,7 +119,7 @@ final class RemoteReconnectTest {
     }
 
     @Test
-    void theServiceIsFoundElsewhere(@TempDir Path other) throws Exception {
+    void aHoldSurvivesWhenTheClientMustFindANewLeader(@TempDir Path other) throws Exception {
         LockerOptions options = new LockerOptions(LEASE, RemoteTestSupport.TIMEOUT, "test", TimeSource.system());
         try (TestCluster three = TestCluster.start(other, 3);
                 Locker locker = Locker.open(three.uri(), options)) {
@@ -133,7 +133,7 @@ final class RemoteReconnectTest {
 
     @Test
     @DetectsKnownFault("E2")
-    void whatIsSentAgainIsDoneOnce() throws Exception {
+    void aResentCommandIsExecutedOnce() throws Exception {
         AtomicBoolean over = new AtomicBoolean();
         AtomicInteger cycles = new AtomicInteger();
         Runnable cut = () -> {
@@ -164,7 +164,7 @@ final class RemoteReconnectTest {
         }
     }
 
-    /** As a program does it: again, until it is there. */
+    /** Retries until the lock is acquired, as an application would. */
     private static Hold acquire(Locker locker) throws InterruptedException {
         while (true) {
             try {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every service promises, on a node of the server that lives as long as the suite. */
+/** The service contract on a server node that is shared by the whole suite. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("one-java")
 final class RemoteServiceContractTest extends ServiceContract {

@@ -6,12 +6,12 @@ import io.locker.testkit.ServiceContract.ServiceSubject;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A cluster that tests share, as one of them has it. */
+/** One test's view of a cluster that several tests share. */
 public final class RemoteSubject implements ServiceSubject {
     private final String uri;
     private final List<ServiceConnector> clients = new CopyOnWriteArrayList<>();
 
-    /** Takes the cluster that is reached at an address. */
+    /** Creates a subject for the cluster at the given address. */
     public RemoteSubject(String uri) {
         this.uri = uri;
     }

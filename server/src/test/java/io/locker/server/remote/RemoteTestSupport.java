@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Where the server of a test is, and who of us is about. */
+/** Helpers that build a test server's address and open a backend for it. */
 final class RemoteTestSupport {
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 

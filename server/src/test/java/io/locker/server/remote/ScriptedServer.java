@@ -29,11 +29,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Serves as a test tells it to; unless told otherwise it answers every call with Done. */
+/** A server whose responses a test scripts. By default, it answers every call with Done. */
 public final class ScriptedServer implements ConnectionAcceptor {
     private static final EndpointLimits SMALL = new EndpointLimits(1 << 20, 100, 256 << 10, 100);
 
-    /** There is no log behind it. */
+    /** An audit log without a file. */
     private static final Audit AUDIT = new Audit(Optional.empty(), TimeSource.system(), () -> 0);
 
     private final NodeAdministration node = new NodeAdministration() {
@@ -61,7 +61,7 @@ public final class ScriptedServer implements ConnectionAcceptor {
     private final List<RecordedClient> guests = new CopyOnWriteArrayList<>();
     private volatile Function<ServiceCall, @Nullable ServiceMessage> script =
             call -> new ServiceMessage.CommandExecuted(call.id(), Reply.DONE, null);
-    private volatile Consumer<MessageSink> atTheDoor = sink -> {};
+    private volatile Consumer<MessageSink> onConnect = sink -> {};
     private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
     /** One client. */
@@ -77,15 +77,15 @@ public final class ScriptedServer implements ConnectionAcceptor {
         @Override
         public void send(List<ServiceCall> calls) {
             heard.addAll(calls);
-            List<ServiceMessage> words = new ArrayList<>();
+            List<ServiceMessage> messages = new ArrayList<>();
             for (ServiceCall call : calls) {
-                ServiceMessage word = script.apply(call);
-                if (word != null) {
-                    words.add(word);
+                ServiceMessage message = script.apply(call);
+                if (message != null) {
+                    messages.add(message);
                 }
             }
-            if (!words.isEmpty()) {
-                sink.deliver(words);
+            if (!messages.isEmpty()) {
+                sink.deliver(messages);
             }
         }
 
@@ -102,7 +102,7 @@ public final class ScriptedServer implements ConnectionAcceptor {
             return heard;
         }
 
-        /** How often it was told that the client is gone. */
+        /** Returns how often this connection was closed. */
         public int timesClosed() {
             return closed.get();
         }
@@ -112,31 +112,31 @@ public final class ScriptedServer implements ConnectionAcceptor {
     public ClientConnection connect(MessageSink sink) {
         RecordedClient guest = new RecordedClient(sink);
         guests.add(guest);
-        atTheDoor.accept(sink);
+        onConnect.accept(sink);
         return guest;
     }
 
-    /** From now on calls are answered so; null: not at all. */
+    /** Sets the function that answers calls; a null result means no response. */
     public void answer(Function<ServiceCall, @Nullable ServiceMessage> with) {
         script = with;
     }
 
-    /** From now on this is done with whoever comes. */
-    public void atTheDoor(Consumer<MessageSink> act) {
-        atTheDoor = act;
+    /** Sets the action to run for each client that connects. */
+    public void onConnect(Consumer<MessageSink> act) {
+        onConnect = act;
     }
 
-    /** From now on it does not know who serves. */
+    /** Starts a simulated election, during which no leader is known. */
     public void choose() {
         settled = new CompletableFuture<>();
-        atTheDoor(sink -> {
+        onConnect(sink -> {
             throw new NotServingException("This node is not the leader.", Optional.empty());
         });
     }
 
-    /** From now on it knows, and does this with whoever comes. */
+    /** Ends the simulated election, and sets the action to run for each client that connects. */
     public void chosen(Consumer<MessageSink> act) {
-        atTheDoor(act);
+        onConnect(act);
         settled.complete(null);
     }
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Locks by HTTP on a real node with TLS and access control. */
+/** Tests locks over HTTP on a real node with TLS and access control. */
 @Timeout(180)
 final class SecuredHttpTest {
     private static final String RULES = """
@@ -124,7 +124,7 @@ final class SecuredHttpTest {
     }
 
     @Test
-    void aUserWithATokenTakesWhatHeMayAndNothingElse() throws Exception {
+    void aUserWithATokenAcquiresOnlyPermittedLocks() throws Exception {
         HttpResponse<String> taken = post(ann, "/v1/locks/jobs/1/acquire", "{\"ttl\":\"30s\"}");
 
         assertThat(taken.statusCode()).as(taken.body()).isEqualTo(200);
@@ -135,7 +135,7 @@ final class SecuredHttpTest {
     }
 
     @Test
-    void nobodyIsLetInWithoutATokenOrWithAWrongOne() throws Exception {
+    void aMissingOrWrongTokenIsRefused() throws Exception {
         for (String token : new String[] {"", AuthenticationTokens.random()}) {
             HttpResponse<String> answer = post(token, "/v1/locks/jobs/1/acquire", "{}");
 
@@ -149,7 +149,7 @@ final class SecuredHttpTest {
     }
 
     @Test
-    void anotherUserCannotGiveBackWhatHeDoesNotHold() throws Exception {
+    void aUserCannotReleaseAnotherUsersHold() throws Exception {
         String session = session(post(ann, "/v1/locks/jobs/1/acquire", "{\"ttl\":\"30s\"}"));
 
         post(bob, "/v1/locks/jobs/1/release", "{\"session\":\"" + session + "\"}");
@@ -179,7 +179,7 @@ final class SecuredHttpTest {
     }
 
     @Test
-    void whoDoesNotTrustTheNodeDoesNotTalkToIt() {
+    void aClientThatDoesNotTrustTheNodeCannotConnect() {
         assertThatThrownBy(() -> HttpClient.newHttpClient()
                         .send(to(ann, "/v1/locks/jobs/1").build(), BodyHandlers.ofString()))
                 .isInstanceOf(SSLHandshakeException.class);

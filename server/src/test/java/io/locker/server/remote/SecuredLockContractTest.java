@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** All that is promised about locks, by TLS and as a user whom the rules allow it. */
+/** The lock contract over TLS, as a user with all the necessary permissions. */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
@@ -36,7 +36,7 @@ final class SecuredLockContractTest extends LockContract {
         return new Subject(place);
     }
 
-    /** The server, as clients reach it, also from other processes. */
+    /** The server as seen by clients, including those in other processes. */
     private static final class Subject extends ServiceLockSubject {
         private final SecuredNode place;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes that talk with each other by TLS, and show each other certificates. */
+/** Tests real nodes that authenticate each other with mutual TLS. */
 @Tag("one-java")
 @Timeout(120)
 @Tag("ci")
@@ -60,7 +60,7 @@ class SecuredPeersTest {
     }
 
     @Test
-    void nodesOfOneAuthorityServeTogetherAndShowNothingInTheOpen() throws IOException {
+    void nodesOfOneCaFormAClusterAndSendNoPlaintext() throws IOException {
         TestCertificateAuthority authority = new TestCertificateAuthority(folder, "peers");
         start(0, authority);
         start(1, authority);
@@ -73,13 +73,13 @@ class SecuredPeersTest {
             out.write("\2\1in the open".getBytes(StandardCharsets.US_ASCII));
             out.flush();
             byte[] said = open.getInputStream().readAllBytes();
-            // An alert of TLS, which begins with 21, or nothing; then the end.
+            // Expect a TLS alert, which begins with 21, or nothing, before the connection closes.
             assertThat(said.length == 0 || said[0] == 21).isTrue();
         }
     }
 
     @Test
-    void aNodeThatNobodyTrustedVouchesForTakesNoPart() {
+    void aNodeWithAnUntrustedCertificateCannotJoin() {
         start(0, new TestCertificateAuthority(folder, "peers"));
         start(1, new TestCertificateAuthority(folder, "strangers"));
 
@@ -87,7 +87,7 @@ class SecuredPeersTest {
     }
 
     @Test
-    void aNodeThatTalksInTheOpenTakesNoPart() {
+    void aNodeWithoutTlsCannotJoin() {
         start(0, new TestCertificateAuthority(folder, "peers"));
         start(1, Optional.empty());
 
@@ -95,7 +95,7 @@ class SecuredPeersTest {
     }
 
     @Test
-    void aNodeWithTheCertificateOfAnotherHostIsNotAsked() {
+    void aNodeWithTheCertificateOfAnotherHostIsNotTrusted() {
         TestCertificateAuthority authority = new TestCertificateAuthority(folder, "peers");
         start(0, authority);
         authority.issueFor("elsewhere", "elsewhere.example.org");
@@ -119,7 +119,7 @@ class SecuredPeersTest {
         start(1, first);
         Await.until("a node serves", this::someoneServes);
 
-        // The same files, of another authority: connections that begin from now on are of the new one.
+        // Replace the files with those of another CA, which new connections then use.
         TestCertificateAuthority second = new TestCertificateAuthority(folder, "peers");
         second.issue("node-0", "node-0");
         second.issue("node-1", "node-1");

@@ -105,12 +105,12 @@ class SecuredServerTest {
     }
 
     @Test
-    void aUserWithATokenTakesWhatHeMay() {
+    void aUserWithATokenAcquiresAPermittedLock() {
         take(asAnn(authority.ca()), "jobs/1");
     }
 
     @Test
-    void thePortForHttpLeadsToTheOtherOneByTlsToo() {
+    void theHttpPortLeadsToTheGrpcPortOverTlsToo() {
         take(
                 "lockers://127.0.0.1:" + address.httpPort() + "?ca=" + authority.ca() + "&tokenFile="
                         + folder.resolve("token"),
@@ -118,7 +118,7 @@ class SecuredServerTest {
     }
 
     @Test
-    void aServerIsNotBelievedAtThePortForHttpEither() {
+    void anUntrustedServerIsRejectedAtTheHttpPortToo() {
         TestCertificateAuthority other = new TestCertificateAuthority(folder, "other");
 
         unavailable(
@@ -127,14 +127,14 @@ class SecuredServerTest {
     }
 
     @Test
-    void aUserIsToldWhatHeMayNot() {
+    void aUserIsToldWhichPermissionIsMissing() {
         assertThatThrownBy(() -> take(asAnn(authority.ca()), "orders/1"))
                 .isInstanceOf(NotPermittedException.class)
                 .hasMessageContaining("user=ann verb=acquire lock=\"orders/1\"");
     }
 
     @Test
-    void whoAdministersMakesBackUpsAndNobodyElse() throws IOException {
+    void onlyAnAdministratorCanTakeABackUp() throws IOException {
         authority.issue("ops", "ops");
         Path file = folder.resolve("back-up");
 
@@ -151,7 +151,7 @@ class SecuredServerTest {
         audited("backup", "\"user\":\"ops\"");
     }
 
-    /** The audit is written by a thread of its own. */
+    /** Waits for an audit record, because a separate thread writes it. */
     private void audited(String... parts) {
         Path log = folder.resolve("audit.log");
         Await.until("the audit says " + List.of(parts), () -> {
@@ -164,7 +164,7 @@ class SecuredServerTest {
         });
     }
 
-    /** The address for whoever shows a certificate. */
+    /** Returns the address for a client that presents a certificate. */
     private String with(String certificate) {
         return at(
                 "lockers",
@@ -180,7 +180,7 @@ class SecuredServerTest {
     }
 
     @Test
-    void aCertificateForWhichNobodyTrustedVouchesIsOfNoUse() {
+    void anUntrustedClientCertificateIsRefused() {
         TestCertificateAuthority other = new TestCertificateAuthority(folder, "other");
         other.issue("forged", "web-1");
 
@@ -194,12 +194,12 @@ class SecuredServerTest {
     }
 
     @Test
-    void whoShowsNothingIsNotLetIn() {
+    void aClientWithoutCredentialsIsRefused() {
         unavailable(at("lockers", "?ca=" + authority.ca()), "The Locker server could not authenticate this client.");
     }
 
     @Test
-    void aTokenThatIsUnknownIsNotRepeated() {
+    void anUnknownTokenDoesNotAppearInTheError() {
         String wrong = AuthenticationTokens.random();
 
         assertThatThrownBy(() -> take(at("lockers", "?ca=" + authority.ca() + "&token=" + wrong), "jobs/1"))
@@ -209,7 +209,7 @@ class SecuredServerTest {
     }
 
     @Test
-    void aServerIsNotBelievedWhomNobodyTrustedVouchesFor() {
+    void aServerWithAnUntrustedCertificateIsRejected() {
         TestCertificateAuthority other = new TestCertificateAuthority(folder, "other");
 
         unavailable(
@@ -218,7 +218,7 @@ class SecuredServerTest {
     }
 
     @Test
-    void aServerIsNotBelievedThatShowsTheCertificateOfAnother() {
+    void aServerWithTheCertificateOfAnotherHostIsRejected() {
         server.close();
         authority.issueFor("elsewhere", "elsewhere.example.org");
         server = start(authority.files("elsewhere", ClientAuth.NONE));
@@ -268,7 +268,7 @@ class SecuredServerTest {
     }
 
     @Test
-    void aFileThatIsMissingIsSaidBeforeAnythingIsOpened() {
+    void aMissingFileIsReportedBeforeAnythingIsOpened() {
         server.close();
         SecurityConfig security = new SecurityConfig(
                 Optional.of(new AccessFiles(folder.resolve("nowhere"), Optional.empty())),

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every service promises, by TLS and as a user whom the rules allow it. */
+/** The service contract over TLS, as a user with all the necessary permissions. */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SecuredServiceContractTest extends ServiceContract {

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Vouches for certificates, which it puts into a folder. */
+/** A certificate authority that writes the certificates it issues into a folder. */
 public final class TestCertificateAuthority {
     private static final Duration DAY = Duration.ofDays(1);
 
@@ -29,7 +29,7 @@ public final class TestCertificateAuthority {
         ca = folder.resolve(name + ".ca");
     }
 
-    /** Whom to trust in order to trust all that it vouches for. */
+    /** Returns the file with the CA's own certificate. */
     public Path ca() {
         return ca;
     }
@@ -51,7 +51,7 @@ public final class TestCertificateAuthority {
         }
     }
 
-    /** Puts a certificate for this machine into files, in place of what is there. */
+    /** Writes a certificate for this machine and its key, replacing any existing files. */
     public void issue(String file, String name) {
         put(file, build(builder(name, DAY).addSanIpAddress("127.0.0.1").addSanDnsName("localhost"), root));
     }

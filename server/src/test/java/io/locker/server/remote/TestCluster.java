@@ -50,7 +50,7 @@ public final class TestCluster implements AutoCloseable {
         return cluster;
     }
 
-    /** An address of this machine with ports at which nobody listens. */
+    /** Returns a local address with unused ports. */
     public static NodeAddress freeAddress() {
         return new NodeAddress("127.0.0.1", TestServers.freePort(), TestServers.freePort(), TestServers.freePort());
     }
@@ -64,7 +64,7 @@ public final class TestCluster implements AutoCloseable {
                         security.apply(node)));
     }
 
-    /** Stops a node that lets another one lead before. */
+    /** Stops a node gracefully, with a leadership transfer. */
     public void stop(int node) {
         LockerServer server = running.remove(node);
         if (server != null) {
@@ -72,12 +72,12 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Where clients reach the cluster. */
+    /** Returns the cluster's address for clients. */
     public String uri() {
         return addresses.stream().map(NodeAddress::grpc).collect(Collectors.joining(",", "locker://", ""));
     }
 
-    /** The ports of the cluster for HTTP, as if they were those for gRPC. */
+    /** Returns an address that names the cluster's HTTP ports instead of its gRPC ports. */
     public String httpUri() {
         return addresses.stream().map(NodeAddress::http).collect(Collectors.joining(",", "locker://", ""));
     }
@@ -87,12 +87,12 @@ public final class TestCluster implements AutoCloseable {
         return addresses.get(node);
     }
 
-    /** Where clients reach a node by gRPC. */
+    /** Returns a node's gRPC port. */
     public int port(int node) {
         return addresses.get(node).grpcPort();
     }
 
-    /** The node that serves, once there is one. */
+    /** Waits for a node that serves, and returns its index. */
     public int leader() {
         AtomicInteger leader = new AtomicInteger(-1);
         Await.until("a node serves", () -> {
@@ -109,12 +109,12 @@ public final class TestCluster implements AutoCloseable {
                 .findFirst();
     }
 
-    /** What the node that serves has. */
+    /** Returns the counts of the serving node's table. */
     public ServerStatus.Counts table() {
         return Objects.requireNonNull(running.get(leader())).status().table();
     }
 
-    /** Names what is left in the table of the node that serves. */
+    /** Describes what remains in the serving node's table. */
     public List<String> leftovers() {
         List<String> left = new ArrayList<>();
         if (table().locks() > 0) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ListenRulesTest {
 
-    /** A port for an audience, with the certificates that it asks for or without TLS. */
+    /** Returns a listener for an audience, either without TLS or with the given client authentication. */
     private static Listener listener(String host, String port) {
         String audience = port.substring(0, port.indexOf(' '));
         String tls = port.substring(port.indexOf(' ') + 1);
@@ -62,19 +62,19 @@ class ListenRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"localhost", "LOCALHOST", "127.0.0.1", "127.1.2.3", "::1", "[::1]"})
-    void thisMachineIsKnownByItsNameAndNumbers(String host) {
+    void loopbackNamesAndAddressesAreRecognized(String host) {
         assertThat(ListenRules.isLoopback(host)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "0.0.0.0", "::", "localhost.example.org", "127.0.0.1.nip.io", "1.127.0.0", "*", "128.0.0.1"})
-    void allElseIsBeyondIt(String host) {
+    void allOtherHostsAreNotLoopback(String host) {
         assertThat(ListenRules.isLoopback(host)).isFalse();
     }
 
     @Test
-    void whoeverAsksForCertificatesSaysWhomToTrust() {
+    void clientAuthenticationRequiresCaCertificates() {
         assertThatThrownBy(() -> new TlsFiles(Path.of("crt"), Path.of("key"), Optional.empty(), ClientAuth.WANT))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -44,7 +44,7 @@ class ReloadingTlsTest {
     }
 
     @Test
-    void whatIsMadeOfTheFilesIsMadeAnewWhenTheyChange() {
+    void derivedValuesAreRecreatedWhenTheFilesChange() {
         try (ReloadingTls tls = open()) {
             Supplier<String> subject = tls.each(ReloadingTlsTest::subject);
             assertThat(subject.get()).isEqualTo("CN=one");
@@ -56,7 +56,7 @@ class ReloadingTlsTest {
     }
 
     @Test
-    void whatCannotBeUsedLeavesAllAsItWas() throws IOException {
+    void invalidFilesLeaveThePreviousConfigurationInPlace() throws IOException {
         try (ReloadingTls tls = open()) {
             Supplier<String> subject = tls.each(ReloadingTlsTest::subject);
 
@@ -91,21 +91,21 @@ class ReloadingTlsTest {
     }
 
     @Test
-    void aCertificateThatIsOverIsRefused() {
+    void anExpiredCertificateIsRefused() {
         authority.issueExpired("node", "expired");
 
         refused("The certificate has expired or is not yet valid.");
     }
 
     @Test
-    void aFileThatIsNotThereIsNamed() throws IOException {
+    void aMissingFileIsNamedInTheError() throws IOException {
         Files.delete(authority.certificate("node"));
 
         refused("node.crt");
     }
 
     @Test
-    void anEncryptedKeyIsRefusedWithARemedyAndNotShown() {
+    void anEncryptedKeyIsRefusedWithARemedyAndNotPrinted() {
         authority.write(
                 "node.key", "-----BEGIN ENCRYPTED PRIVATE KEY-----\nc2VjcmV0\n-----END ENCRYPTED PRIVATE KEY-----\n");
 
@@ -116,7 +116,7 @@ class ReloadingTlsTest {
     }
 
     @Test
-    void aKeyThatIsDamagedIsNotShown() {
+    void aDamagedKeyIsNotPrinted() {
         authority.write("node.key", "-----BEGIN PRIVATE KEY-----\nc2VjcmV0\n-----END PRIVATE KEY-----\n");
 
         assertThatThrownBy(this::open)

@@ -16,7 +16,7 @@ public final class AllowedHosts {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-fA-F:.]+(%.*)?]");
     private static final AllowedHosts ANY = new AllowedHosts(List.of(), true, true);
 
-    /** Which nobody can have outside: of a service in Kubernetes. */
+    /** The suffixes of Kubernetes service names, which cannot be registered publicly. */
     private static final List<String> SERVICES = List.of(".svc", ".svc.cluster.local");
 
     private final Set<String> names;

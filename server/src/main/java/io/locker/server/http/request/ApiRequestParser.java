@@ -17,7 +17,7 @@ public final class ApiRequestParser {
     static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
     static final int MOST_NAMES = 1_000;
 
-    /** Numbers of requests are doubled on the way to the engine, and stay positive. */
+    /** Request numbers are doubled before they reach the engine, and must stay positive. */
     private static final long GREATEST_NUMBER = 1L << 61;
 
     private static final Duration SHORTEST_LEASE = Duration.ofMillis(100);
@@ -25,11 +25,11 @@ public final class ApiRequestParser {
     private static final Duration LONGEST_WAIT = Duration.ofHours(24);
     private static final int LONGEST_TEXT = 1_024;
 
-    private final Supplier<String> words;
+    private final Supplier<String> idGenerator;
 
     /** Creates a parser with a generator of unique ids, for requests that have none. */
-    public ApiRequestParser(Supplier<String> words) {
-        this.words = words;
+    public ApiRequestParser(Supplier<String> idGenerator) {
+        this.idGenerator = idGenerator;
     }
 
     /**
@@ -41,7 +41,7 @@ public final class ApiRequestParser {
      * @param body the body
      * @param sender the client's address, for display
      */
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares requests
+    @SuppressWarnings("ArrayRecordComponent") // requests are never compared
     public record Arrived(String method, String uri, String contentType, byte[] body, String sender) {
         public String path() {
             int query = uri.indexOf('?');
@@ -147,11 +147,11 @@ public final class ApiRequestParser {
         }
         RequestFields from = body.has("requestId") ? body : query;
         Duration lease = body.duration("ttl", SHORTEST_LEASE, LONGEST_LEASE, DEFAULT_LEASE);
-        HttpSessionId session = HttpSessionId.of(true, lease, word(from, "requestId"));
+        HttpSessionId session = HttpSessionId.of(true, lease, requestId(from, "requestId"));
         return new ApiRequest.Acquire(name(route), new RequestNumber(session, 1), !from.has("requestId"), how);
     }
 
-    /** Reads which request of a session it is that was opened by itself. */
+    /** Parses the session and the request number, for a session that was opened explicitly. */
     private static RequestNumber numbered(RequestFields body) {
         HttpSessionId session = HttpSessionId.parse(body.requiredText("session"));
         if (session.ofOneHold()) {
@@ -170,16 +170,16 @@ public final class ApiRequestParser {
         return new RequestNumber(session, number);
     }
 
-    private String word(RequestFields given, String key) {
+    private String requestId(RequestFields given, String key) {
         if (!given.has(key)) {
-            return words.get();
+            return idGenerator.get();
         }
-        String word = given.requiredText(key);
-        if (!HttpSessionId.isWord(word)) {
+        String id = given.requiredText(key);
+        if (!HttpSessionId.isWord(id)) {
             throw Problem.malformed("The value must be 1 to 64 characters from the set [A-Za-z0-9._~-]. field=" + key)
                     .refused();
         }
-        return word;
+        return id;
     }
 
     private static String holder(RequestFields body, Arrived arrived) {
@@ -247,7 +247,7 @@ public final class ApiRequestParser {
                 claim);
     }
 
-    /** The session of one hold has one claim. */
+    /** Parses the claim number, which is optional for a single-hold session because that has only one claim. */
     private static long claim(HttpSessionId session, RequestFields given) {
         OptionalLong claim = given.longNumber("claim", GREATEST_NUMBER);
         if (claim.isEmpty() && !session.ofOneHold()) {
@@ -273,7 +273,7 @@ public final class ApiRequestParser {
         query(arrived);
         RequestFields body = body(arrived, "requestId", "ttl", "holder");
         Duration lease = body.duration("ttl", SHORTEST_LEASE, LONGEST_LEASE, DEFAULT_LEASE);
-        HttpSessionId session = HttpSessionId.of(false, lease, word(body, "requestId"));
+        HttpSessionId session = HttpSessionId.of(false, lease, requestId(body, "requestId"));
         return new ApiRequest.OpenSession(session, holder(body, arrived));
     }
 }

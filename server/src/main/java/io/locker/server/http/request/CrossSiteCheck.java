@@ -60,7 +60,7 @@ public final class CrossSiteCheck {
         }
     }
 
-    /** Older browsers, and newer ones where nothing is encrypted, say the origin alone. */
+    /** Older browsers, and newer ones on unencrypted connections, send only the {@code Origin} header. */
     private static boolean isOwn(RequestSource from) {
         if (from.site() != null) {
             return List.of("same-origin", "none").contains(from.site().toLowerCase(Locale.ROOT));

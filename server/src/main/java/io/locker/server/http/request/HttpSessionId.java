@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
  * @param word the unique part
  */
 public record HttpSessionId(boolean ofOneHold, long leaseMillis, String word) {
-    private static final Pattern WORD = Pattern.compile("[A-Za-z0-9._~-]{1,64}");
+    private static final Pattern UNIQUE_PART = Pattern.compile("[A-Za-z0-9._~-]{1,64}");
     private static final Pattern FORM = Pattern.compile("(hold|client)\\.([1-9][0-9]{0,9})\\.([A-Za-z0-9._~-]{1,64})");
 
     /** Returns whether a string is valid as the unique part of an id. */
     public static boolean isWord(String text) {
-        return WORD.matcher(text).matches();
+        return UNIQUE_PART.matcher(text).matches();
     }
 
     public static HttpSessionId of(boolean ofOneHold, Duration lease, String word) {

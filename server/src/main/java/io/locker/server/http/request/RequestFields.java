@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 final class RequestFields {
     private final Map<String, Object> fields;
 
-    /** Takes the fields, of which only some may be there. A known field that is null counts as absent. */
+    /** Wraps the fields, all of which must be known. A known field that is null counts as absent. */
     RequestFields(Map<String, Object> fields, Set<String> known) {
         this.fields = new HashMap<>(fields);
         this.fields.values().removeIf(Json.ABSENT::equals);
@@ -32,13 +32,13 @@ final class RequestFields {
         return fields.containsKey(key);
     }
 
-    /** A text; another one if it is not given. */
+    /** Returns a string field, or the default if it is absent. */
     String text(String key, String otherwise) {
         Object value = fields.get(key);
         return value == null ? otherwise : text(key, value);
     }
 
-    /** A text that must be there and say something. */
+    /** Returns a string field that must be present and not blank. */
     String requiredText(String key) {
         String text = text(key, "");
         if (text.isBlank()) {
@@ -67,7 +67,7 @@ final class RequestFields {
         return text;
     }
 
-    /** A number of 32 bits, as a number or in a query. */
+    /** Returns a 32-bit integer field, given as a JSON number or as a query parameter. */
     int number(String key, int least, int most, int otherwise) {
         Object value = fields.get(key);
         if (value == null) {
@@ -81,7 +81,7 @@ final class RequestFields {
         return (int) number;
     }
 
-    /** A number of 64 bits, greater than 0, which is a text so that no reader of JSON rounds it. */
+    /** Returns a positive 64-bit field, which is sent as a string so that no JSON parser rounds it. */
     OptionalLong longNumber(String key, long most) {
         Object value = fields.get(key);
         if (value == null) {
@@ -112,7 +112,7 @@ final class RequestFields {
         }
     }
 
-    /** A duration, in whole milliseconds. A number without a unit is seconds. */
+    /** Returns a duration field, in whole milliseconds. A number without a unit is seconds. */
     Duration duration(String key, Duration least, Duration most, Duration otherwise) {
         if (!has(key)) {
             return otherwise;

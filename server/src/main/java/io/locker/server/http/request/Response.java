@@ -12,7 +12,7 @@ import java.util.Map;
  * @param body the body
  * @param headers further headers
  */
-@SuppressWarnings("ArrayRecordComponent") // nobody compares answers
+@SuppressWarnings("ArrayRecordComponent") // responses are never compared
 public record Response(int status, String type, byte[] body, Map<String, String> headers) {
     public static final String JSON = "application/json";
     public static final String PROBLEM = "application/problem+json";

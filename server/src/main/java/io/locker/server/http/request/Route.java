@@ -28,7 +28,7 @@ public enum Route {
     ALIVE("GET", "/livez"),
     READY("GET", "/readyz");
 
-    /** What stands last behind a name, unless it is the name. */
+    /** The verbs that may follow a lock name as the last path segment. A verb that is the only segment is the name. */
     private static final Set<String> VERBS = Set.of("acquire", "ticket", "renew", "release", "break", "events");
 
     private final String method;
@@ -101,7 +101,7 @@ public enum Route {
         return new Found(choose(method, here), variable);
     }
 
-    /** Returns what shows once what a stream of events would show again and again. */
+    /** Returns the route that shows the same resource once instead of streaming it. */
     private Route withoutEvents() {
         return switch (this) {
             case WATCH_LOCK -> SHOW_LOCK;

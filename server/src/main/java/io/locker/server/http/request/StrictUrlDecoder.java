@@ -9,11 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Text as it travels: UTF-8 and escapes in paths, strictly. */
+/** Strict decoding of UTF-8 and of percent-encoded paths and queries. */
 final class StrictUrlDecoder {
     private StrictUrlDecoder() {}
 
-    /** Reads UTF-8. */
+    /** Decodes UTF-8. */
     static String utf8(byte[] bytes, String where) {
         try {
             CharBuffer text = StandardCharsets.UTF_8
@@ -28,7 +28,7 @@ final class StrictUrlDecoder {
         }
     }
 
-    /** Reads a part of a path. */
+    /** Decodes a path segment. */
     static String part(String raw) {
         return decode(raw, false);
     }
@@ -61,7 +61,7 @@ final class StrictUrlDecoder {
         return at < raw.length() && raw.charAt(at) < 0x80 ? Character.digit(raw.charAt(at), 16) : -1;
     }
 
-    /** Reads what stands behind the question mark. */
+    /** Decodes a query string. */
     static Map<String, Object> query(String raw) {
         Map<String, Object> fields = new LinkedHashMap<>();
         if (raw.isEmpty()) {
