@@ -61,7 +61,7 @@ record EtcdAddress(
                 return endpoint;
             }
         } catch (IllegalArgumentException e) {
-            // Told below.
+            // Reported below.
         }
         throw new IllegalArgumentException(
                 "An etcd host must be an IP address or a name that consists of letters, digits, dots and hyphens. host="

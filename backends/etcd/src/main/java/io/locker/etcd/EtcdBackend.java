@@ -148,7 +148,9 @@ final class EtcdBackend implements StoreBackend {
                 SwapResult::record);
     }
 
-    /** Each request to take exists; if they must be all, the ranges between them are empty. */
+    /**
+     * Returns the comparisons that each request to take exists and, if all must be taken, that the inbox has no others.
+     */
     private static List<Compare> inboxFits(EtcdLockKeys keys, Taken taken) {
         List<Compare> compares = new ArrayList<>();
         String from = keys.request("");
@@ -232,7 +234,7 @@ final class EtcdBackend implements StoreBackend {
                 asKnown)));
     }
 
-    /** The key of the document stands for all keys of its lock. */
+    /** Returns the keys that a transaction changes. The key of the document represents all keys of its lock. */
     private Set<String> changed(EtcdLockKeys keys, Set<String> wake) {
         return Stream.concat(Stream.of(keys.document()), wake.stream().map(sessions::key))
                 .collect(Collectors.toSet());

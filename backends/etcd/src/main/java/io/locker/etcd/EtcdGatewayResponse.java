@@ -47,7 +47,7 @@ final class EtcdGatewayResponse<R extends Message> {
                 || (!fromEtcd && httpStatus >= OK && httpStatus < SERVER_ERROR && httpStatus != TOO_MANY_REQUESTS);
     }
 
-    /** Returns whether etcd has responded, be it with an error. */
+    /** Returns whether etcd has responded, even with an error. */
     boolean isFromEtcd() {
         return fromEtcd;
     }

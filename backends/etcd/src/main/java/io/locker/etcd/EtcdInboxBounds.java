@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Remembers which part of each busy lock's inbox is empty for good, so that requests can skip it. Until it compacts,
+ * Remembers which part of each busy lock's inbox is permanently empty, so that requests can skip it. Until it compacts,
  * etcd walks over every deleted key in a range, and a request's id must never be used again.
  *
  * <p>An <em>ordered</em> id begins with a revision. etcd accepts its post only while the lock has a document that is

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one lock. All others are the key of its document, a control character, and more. No name has such a
- * character, so the keys of a lock are one range, and locks are in the order of their names.
+ * The keys of one lock. Each key other than the document's consists of the document's key, a control character, and a
+ * suffix. No name contains such a character, so the keys of a lock form one range, and locks sort by name.
  *
  * @param document the key of the document
  * @param lowerBound no {@linkplain EtcdInboxBounds ordered} request has a lower id
@@ -37,7 +37,7 @@ record EtcdLockKeys(String document, String lowerBound) {
         return document + "\2";
     }
 
-    /** Greater than all keys of this lock, and less than those of the next. */
+    /** Returns a key that is greater than all keys of this lock, and less than those of the next. */
     String end() {
         return document + "\3";
     }
@@ -73,12 +73,12 @@ record EtcdLockKeys(String document, String lowerBound) {
         return found;
     }
 
-    /** Makes the record of what the ranges of a transaction found. */
+    /** Builds the record from the range results of a transaction. */
     LockRecord record(TxnResponse response) {
         return record(found(response));
     }
 
-    /** Makes the record of what a range found. */
+    /** Builds the record from the result of a range. */
     LockRecord record(List<KeyValue> found) {
         for (KeyValue entry : found) {
             if (entry.getKey().toStringUtf8().equals(document)) {
@@ -88,7 +88,7 @@ record EtcdLockKeys(String document, String lowerBound) {
         return record(null, 0, found);
     }
 
-    /** Makes the record of a document, with the requests that a range found. */
+    /** Builds the record from a document and the requests in the result of a range. */
     LockRecord record(@Nullable String text, long revision, List<KeyValue> found) {
         if (text != null && !fitsToken(revision)) {
             throw BackendUnavailableException.lasting(

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Calls members of etcd, on one connection for each, and repeats no request.
  *
  * <p>A request is sent only on an established connection. So a failure to connect has certainly changed nothing, and
- * any later failure may have. An interrupt of the caller does not break a call off.
+ * any later failure may have. An interrupt of the caller does not abort a call.
  *
  * <p>A member is called over gRPC. If its address answers but offers no gRPC, it is called through etcd's JSON gateway.
  */
@@ -43,7 +43,7 @@ final class EtcdTransport implements AutoCloseable {
     private final Map<URI, Current> connections = new HashMap<>();
     private boolean closed;
 
-    /** One member, and the token to show it; empty without a login. */
+    /** One member, and the authentication token to send to it; the token is empty without a login. */
     record Target(URI member, String token) {}
 
     private record Current(EtcdConnection connection, long usedAt) {}

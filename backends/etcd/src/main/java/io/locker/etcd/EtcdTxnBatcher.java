@@ -29,7 +29,7 @@ final class EtcdTxnBatcher {
     private final String batchKey;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** The first one is being sent. */
+    /** The pending transactions; the first one is being sent. */
     private final Set<Pending> queue = new LinkedHashSet<>();
 
     /** The response to one transaction, and the revision of what it wrote. */
@@ -129,7 +129,7 @@ final class EtcdTxnBatcher {
         }
         List<Operation> operations = new ArrayList<>();
         batch.forEach(each -> operations.add(EtcdRequests.nested(each.txn)));
-        // A put that is not nested makes sure that etcd holds the batch against its quota and the user's permissions.
+        // A put that is not nested makes sure that etcd checks the batch against its quota and the user's permissions.
         operations.add(EtcdRequests.put(batchKey, new byte[0]));
         TxnResponse response = client.commit(EtcdRequests.txn(operations), deadline);
         List<OperationResult> results = response.getResultsList();

@@ -22,7 +22,7 @@ final class EtcdWakeUp {
         return name.value() + (leavesInboxEmpty ? INBOX_EMPTY : INBOX_UNKNOWN) + document;
     }
 
-    /** Tells a listener what a value means; nothing if it names no lock. */
+    /** Decodes a value and notifies the listener; does nothing if the value names no lock. */
     static void deliver(String value, long revision, WakeListener listener) {
         EtcdLockKeys.lockName(value).ifPresent(name -> {
             int end = name.value().length();

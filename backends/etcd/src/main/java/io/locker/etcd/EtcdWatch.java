@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Watches the key of one session for wake-ups.
  *
- * <p>Whatever ends a stream, a compaction too, the next one begins at the present revision and reports a gap, after
- * which the client reads its locks again. So a watch needs no history. All state belongs to one thread.
+ * <p>When a stream ends for any reason, including a compaction, the next one begins at the current revision and reports
+ * a gap, after which the client reads its locks again. So a watch needs no history. All state belongs to one thread.
  */
 final class EtcdWatch {
     private static final long RETRY = TimeUnit.MILLISECONDS.toNanos(250);
@@ -37,7 +37,7 @@ final class EtcdWatch {
         this.time = time;
     }
 
-    /** Begins, and waits until etcd watches. Past the deadline it goes on trying in the background. */
+    /** Starts the watch, and waits until etcd confirms it. After the deadline, it keeps trying in the background. */
     void start(long deadline) {
         execute(this::connect);
         if (!time.await(deadline, started)) {
@@ -45,7 +45,9 @@ final class EtcdWatch {
         }
     }
 
-    /** Finds a stream that died in silence: it has not brought the revision that the key had at the last call. */
+    /**
+     * Restarts a stream that has died silently: one that has not delivered the key's revision as of the previous call.
+     */
     void restartIfBehind(long modRevision) {
         execute(() -> {
             if (heardRevision < dueRevision) {
@@ -96,7 +98,7 @@ final class EtcdWatch {
                 }
             });
         } catch (RejectedExecutionException closed) {
-            // Nobody listens any more.
+            // The watch has been closed.
         }
     }
 }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Counts requests. The clients' clock stands still, so they send no heartbeat and never poll. */
+/** Counts requests. The clients' clock is frozen, so they send no heartbeat and never poll. */
 final class EtcdCostTest {
     private static final LockName NAME = new LockName("orders");
     private static final Duration LONG = Duration.ofMinutes(5);

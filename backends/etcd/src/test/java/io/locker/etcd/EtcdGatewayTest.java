@@ -46,7 +46,7 @@ final class EtcdGatewayTest {
     }
 
     @Test
-    void aClientOfGrpcWakesAClientOfTheGateway() {
+    void aGrpcClientWakesAGatewayClient() {
         LockName name = new LockName("größe");
         try (StoreBackend proxied = EtcdTestStore.open(proxy.address() + prefix, Await.SOON);
                 StoreBackend direct = EtcdTestStore.open("etcd://127.0.0.1:" + etcdPort + prefix, Await.SOON)) {
@@ -69,7 +69,7 @@ final class EtcdGatewayTest {
                 "-ERR unknown command POST\r\n",
                 "SSH-2.0\r\n"
             })
-    void anotherServerIsRefusedAtOnce(String response) {
+    void aServerThatIsNotEtcdIsRefusedAtOnce(String response) {
         proxy.respondWith(response);
 
         EtcdTestStore.assertRefusedForGood(

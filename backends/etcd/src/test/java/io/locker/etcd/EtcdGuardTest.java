@@ -54,7 +54,7 @@ final class EtcdGuardTest {
 
     @ParameterizedTest
     @ValueSource(longs = {9_999, Long.MAX_VALUE - 1})
-    void anEarlierHolderChangesNothingOnceALaterOneHasCome(long earlier) {
+    void aStaleHolderCannotWriteAfterALaterOne(long earlier) {
         write(earlier);
         guard.show(offer(earlier + 1));
 
@@ -80,7 +80,7 @@ final class EtcdGuardTest {
     }
 
     @Test
-    void writersThatRaceGetInOnlyInTheOrderOfTheirTokens() throws Exception {
+    void racingWritersSucceedOnlyInTokenOrder() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
 
         threads.invokeAll(IntStream.range(0, 200)

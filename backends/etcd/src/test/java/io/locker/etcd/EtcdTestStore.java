@@ -35,7 +35,7 @@ import java.util.concurrent.Future;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.jspecify.annotations.Nullable;
 
-/** A path of its own on a server: what one test has of it. */
+/** One test's own key prefix on a server. */
 final class EtcdTestStore implements StoreSubject {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -164,7 +164,7 @@ final class EtcdTestStore implements StoreSubject {
         return message.build();
     }
 
-    /** All keys and values that begin with a text behind the path. */
+    /** Returns all keys and values below this store's path that have the given prefix. */
     List<KeyValue> entries(String prefix) {
         return call(
                         EtcdMethods.RANGE,
@@ -172,7 +172,7 @@ final class EtcdTestStore implements StoreSubject {
                 .getKvsList();
     }
 
-    /** All keys but the one that stays for ever. */
+    /** Returns all keys except the one that is permanent. */
     List<String> leftovers() {
         return entries("/").stream()
                 .map(entry -> entry.getKey().toStringUtf8())

@@ -47,7 +47,7 @@ final class AutoCreatedTopics {
             }
         }
         if (knewPredecessor || !found.isEmpty()) {
-            // By its id, because another client may have replaced it already.
+            // Delete by id, because another client may already have replaced the topic.
             clients.answer(clients.admin()
                     .deleteTopics(TopicCollection.ofTopicIds(List.of(topic.topicId())))
                     .all());

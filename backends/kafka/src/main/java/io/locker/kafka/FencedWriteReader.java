@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
-/** Applies the entries of a log as every participant does, and tells the writes that count between them. */
+/** Applies the entries of a log as every participant does, and reports the valid writes between them. */
 final class FencedWriteReader implements KafkaSubscription.RecordListener {
     private static final ParticipantSettings SETTINGS = ParticipantSettings.of("reads-writes");
 
@@ -67,7 +67,10 @@ final class FencedWriteReader implements KafkaSubscription.RecordListener {
         }
     }
 
-    /** Whether the holder of that token has the lock here. Of hand-overs inside a process the log knows nothing. */
+    /**
+     * Returns whether the token's holder has the lock at this position. The log does not see hand-overs inside a
+     * process.
+     */
     private boolean holds(LockName lock, FencingToken token) {
         return replica.table().lock(lock).stream()
                 .flatMap(state -> state.grants().stream())

@@ -22,12 +22,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the locks are, and how to get there.
+ * A parsed {@code kafka:} address.
  *
- * @param servers the brokers to ask first, as Kafka's clients want them
+ * @param servers the bootstrap brokers, in the format of Kafka's clients
  * @param topic the topic whose partitions are the logs
- * @param shape what the topic must be like
- * @param access how to come to the brokers: settings of Kafka's own clients
+ * @param shape the requirements for the topic
+ * @param access the settings of Kafka's own clients for connecting to the brokers
  */
 record KafkaAddress(String servers, String topic, TopicRequirements shape, ClientSettings access) {
     private static final String PORT = ":9092";
@@ -43,20 +43,20 @@ record KafkaAddress(String servers, String topic, TopicRequirements shape, Clien
     private static final Duration MAX_KEEP = Duration.ofDays(999_999_999);
 
     /**
-     * What the topic must be like.
+     * The requirements for the topic.
      *
-     * @param partitions how many partitions it has; 0 if not said
-     * @param copies how many copies of each partition there are at least
-     * @param keep how long entries are kept at least after a snapshot made them unnecessary
+     * @param partitions the number of partitions; 0 if unspecified
+     * @param copies the minimum number of replicas of each partition
+     * @param keep the minimum time for which entries are retained after a snapshot covers them
      */
     record TopicRequirements(int partitions, int copies, Duration keep) {
 
-        /** How many partitions a topic gets that is made now. */
+        /** Returns the number of partitions for a new topic. */
         int partitionsToMake() {
             return partitions == 0 ? PARTITIONS : partitions;
         }
 
-        /** How many copies must have an entry before it counts: more than half. */
+        /** Returns the number of in-sync replicas that an entry needs: a majority. */
         int copiesInStep() {
             return copies / 2 + 1;
         }
@@ -86,7 +86,7 @@ record KafkaAddress(String servers, String topic, TopicRequirements shape, Clien
         }
     }
 
-    /** The topic in which snapshots lie. */
+    /** Returns the name of the snapshot topic. */
     String snapshots() {
         return topic + SNAPSHOTS;
     }
@@ -170,7 +170,7 @@ record KafkaAddress(String servers, String topic, TopicRequirements shape, Clien
         }
     }
 
-    /** What is wrong with a line of the file may show the line, so only a file that is not there is shown. */
+    /** Returns the cause to report. A parse error may quote a line of the file, so only a missing file is reported. */
     private static @Nullable Exception cause(Exception e) {
         return e instanceof IOException ? e : null;
     }

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 
 /** The logs of a topic, with the connections that they share. */
 final class KafkaBackend implements PartitionedLog {
-    /** What a log promises. */
+    /** The capabilities of a log. */
     static final Capabilities CAPABILITIES = Capabilities.ofMachine(Set.of(Capability.STORE_TIME, Capability.DURABLE));
 
     private final KafkaSharedClients shared;
@@ -59,7 +59,7 @@ final class KafkaBackend implements PartitionedLog {
         }
     }
 
-    /** The logs, for what reads more of them than their entries. */
+    /** Returns the logs, for callers that read more than their entries. */
     List<KafkaLog> logs() {
         return logs;
     }

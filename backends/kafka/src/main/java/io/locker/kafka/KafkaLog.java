@@ -24,10 +24,11 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of a topic as a log. The index of an entry is its offset plus one; other records lie between.
+ * One partition of a topic as a log. The index of an entry is its offset plus one; other records may lie between
+ * entries.
  *
- * <p>It holds on to the id that the topic had when it was last looked at, and looks again whenever a snapshot is asked
- * for, which is what a participant does that joins, or joins anew.
+ * <p>It remembers the topic's id, and checks it again whenever a snapshot is requested, which a participant does each
+ * time it joins.
  */
 final class KafkaLog implements LogBackend {
     private static final int TRIES = 5;
@@ -43,7 +44,7 @@ final class KafkaLog implements LogBackend {
     private volatile boolean loading;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** The topic as it was last looked at, and how this log of it began, if that is known. */
+    /** The topic as last seen, and the creation of this log, if known. */
     private record KnownTopic(
             ExistingTopics found, @Nullable LogCreation made) {
         Uuid topic() {
@@ -52,12 +53,12 @@ final class KafkaLog implements LogBackend {
     }
 
     /**
-     * Makes the log of a partition. No I/O.
+     * Creates the log of a partition, without I/O.
      *
-     * @param shared what it shares with the others
+     * @param shared the clients that all logs share
      * @param found the topics
-     * @param partition which one
-     * @param atClose told once, when it is closed
+     * @param partition the partition's number
+     * @param atClose called once when the log is closed
      */
     KafkaLog(KafkaSharedClients shared, ExistingTopics found, int partition, Runnable atClose) {
         clients = shared.clients();
@@ -92,7 +93,7 @@ final class KafkaLog implements LogBackend {
         return follow(from, new KafkaSubscription.EntriesOnly(follower));
     }
 
-    /** Follows with all that lies between the entries. */
+    /** Subscribes to the entries, and to the fenced writes between them. */
     Subscription follow(long from, RecordListener taker) {
         check();
         KafkaRangeReader reader = KafkaRangeReader.ofWhatComes(clients, topicPartition);
@@ -124,7 +125,7 @@ final class KafkaLog implements LogBackend {
     }
 
     /**
-     * Appends what was written under a lock; what it is worth is found by whoever reads it.
+     * Appends a fenced write, whose validity its readers decide.
      *
      * @return its index
      */
@@ -133,16 +134,16 @@ final class KafkaLog implements LogBackend {
         return appender.append(KafkaRecordFormat.of(Kind.WRITE, topicPartition, pin.topic(), key, value)) + 1;
     }
 
-    /** The index from which on all can be read: that of the oldest snapshot, or 0 if the log has its first entries. */
+    /** Returns the oldest readable index: that of the oldest snapshot, or 0 if the log still has its first entries. */
     long oldest() {
         made();
         return snapshots.oldest(pin.topic());
     }
 
-    /** The snapshot that goes furthest, but not beyond an index; empty if the log must be read from its start. */
+    /** Returns the newest snapshot at or before an index; empty if the log must be read from its start. */
     Optional<Snapshot> before(long index) {
         made();
-        AvailableSnapshots view = snapshots.look(pin.topic(), index);
+        AvailableSnapshots view = snapshots.survey(pin.topic(), index);
         Optional<Snapshot> snapshot = view.newest().flatMap(snapshots::load);
         if (snapshot.isEmpty() && view.begin() > 0) {
             throw new BackendUnavailableException(
@@ -158,10 +159,10 @@ final class KafkaLog implements LogBackend {
         check();
         LogCreation made = made();
         KnownTopic now = pin;
-        Optional<SnapshotHeader> present = snapshots.look(now.topic()).newest();
+        Optional<SnapshotHeader> present = snapshots.survey(now.topic()).newest();
         if (present.isEmpty() || present.get().index() < snapshot.index()) {
             snapshots.save(snapshot, now.topic(), made);
-            AvailableSnapshots view = snapshots.look(now.topic());
+            AvailableSnapshots view = snapshots.survey(now.topic());
             view.newest().ifPresent(head -> snapshots.tidy(now.topic(), view.begin(), head));
         }
     }
@@ -185,7 +186,7 @@ final class KafkaLog implements LogBackend {
         for (int tries = 0; tries < TRIES; tries++) {
             ExistingTopics found = reopenTopics();
             loading = true;
-            Optional<SnapshotHeader> head = look(found);
+            Optional<SnapshotHeader> head = survey(found);
             if (head.isEmpty()) {
                 return Optional.empty();
             }
@@ -202,7 +203,7 @@ final class KafkaLog implements LogBackend {
         ExistingTopics known = pin.found;
         ExistingTopics found = topics.reopen(known, appender::reset);
         if (found.partitions() != known.partitions()) {
-            // This client would look for a lock in another partition than new clients.
+            // This client would map a lock to a different partition than new clients do.
             throw BackendUnavailableException.lasting(
                     "The topic was re-created with a different number of partitions; restart this client. topic="
                             + topicPartition.topic() + " partitions=" + found.partitions() + " before="
@@ -212,9 +213,9 @@ final class KafkaLog implements LogBackend {
         return found;
     }
 
-    /** Looks at how the log began, and returns where the newest snapshot is. */
-    private Optional<SnapshotHeader> look(ExistingTopics found) {
-        AvailableSnapshots view = snapshots.look(found.id());
+    /** Determines how the log was created, and returns the header of the newest snapshot. */
+    private Optional<SnapshotHeader> survey(ExistingTopics found) {
+        AvailableSnapshots view = snapshots.survey(found.id());
         if (view.newest().isEmpty() && view.begin() > 0) {
             throw lost(view.begin());
         }
@@ -229,7 +230,7 @@ final class KafkaLog implements LogBackend {
                 null);
     }
 
-    /** How a log began that has all its entries: by its first record, which anybody writes who finds none. */
+    /** Reads the creation of an untrimmed log from its first record, which a client writes if there is none. */
     private LogCreation firstMade(ExistingTopics found) {
         for (int tries = 0; tries < 2; tries++) {
             ConsumerRecord<byte[], byte[]> first = firstOurs(found.id());
@@ -257,12 +258,15 @@ final class KafkaLog implements LogBackend {
         return first.record;
     }
 
-    /** Holds what was found. */
+    /** A holder for the record that was found. */
     private static final class FirstRecord {
         private @Nullable ConsumerRecord<byte[], byte[]> record;
     }
 
-    /** A lock is where its name puts it among so many partitions; with more of them it would be in two. */
+    /**
+     * Checks that the number of partitions is unchanged. A lock's partition depends on it, so a change would split the
+     * lock.
+     */
     void checkPartitions() {
         LogCreation made = made();
         int now = pin.found.partitions();
@@ -292,7 +296,7 @@ final class KafkaLog implements LogBackend {
     private LogCreation made() {
         LogCreation made = pin.made;
         if (made == null) {
-            look(reopenTopics());
+            survey(reopenTopics());
             made = pin.made;
         }
         if (made == null) {

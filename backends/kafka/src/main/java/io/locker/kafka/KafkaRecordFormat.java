@@ -13,9 +13,9 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Locker writes beside the text of each record: the version of all this, what kind of record it is, and the id of
- * the topic for which it was meant. A topic that was deleted and made anew under the same name has another id, so what
- * somebody who has not noticed appends to it means nothing there.
+ * The header that Locker adds to each record: the format version, the kind of record, and the id of the intended topic.
+ * A topic that is deleted and re-created under the same name gets a new id, so records from a client that has not
+ * noticed this are ignored.
  */
 final class KafkaRecordFormat {
     private static final String HEADER = "locker";
@@ -28,13 +28,13 @@ final class KafkaRecordFormat {
     enum Kind {
         /** An entry of a log. */
         ENTRY('e'),
-        /** What is written under a lock, next to the entries that grant it. */
+        /** A fenced write, in the same log as the entries that grant its lock. */
         WRITE('w'),
-        /** Says how many partitions the logs are spread over; the first record of a log. */
+        /** The first record of a log, which states the number of partitions. */
         MADE('m'),
         /** A part of a snapshot. */
         CHUNK('c'),
-        /** Says that a snapshot is complete, and where its parts are. */
+        /** The header that marks a snapshot as complete, and locates its chunks. */
         HEAD('h');
 
         private final byte letter;
@@ -44,11 +44,11 @@ final class KafkaRecordFormat {
         }
     }
 
-    /** How a record stands to whoever reads it. */
+    /** The origin of a record, as seen by its reader. */
     enum Origin {
         /** It was written for this topic. */
         OURS,
-        /** It was written for a topic of this name that was deleted, or by somebody else. */
+        /** It was written for a deleted topic of the same name, or by another program. */
         FOREIGN,
         /** A later version wrote it. */
         LATER
@@ -88,13 +88,13 @@ final class KafkaRecordFormat {
         return new Uuid(bytes.getLong(), bytes.getLong()).equals(topic) ? Origin.OURS : Origin.FOREIGN;
     }
 
-    /** Whether a record of this version is of a kind. */
+    /** Returns whether a record of this version is of the given kind. */
     static boolean is(Kind kind, ConsumerRecord<byte[], byte[]> record) {
         byte[] header = header(record);
         return header != null && header.length == HEADER_BYTES && header[1] == kind.letter;
     }
 
-    /** Whether somebody's record was written for some topic, and not by chance. */
+    /** Returns whether a record has Locker's header, whichever topic it was meant for. */
     static boolean isLockers(ConsumerRecord<byte[], byte[]> record) {
         return header(record) != null;
     }
@@ -108,17 +108,17 @@ final class KafkaRecordFormat {
         return value == null ? "" : new String(value, StandardCharsets.UTF_8);
     }
 
-    /** When the broker took a record, in microseconds. */
+    /** Returns the time at which the broker appended a record, in microseconds. */
     static long micros(ConsumerRecord<byte[], byte[]> record) {
         return record.timestamp() * 1_000;
     }
 
-    /** A record as an entry. The epoch is that of the leader which took it, counted from 1. */
+    /** Converts a record to an entry. Its epoch is that of the leader that appended it, counted from 1. */
     static Entry entry(ConsumerRecord<byte[], byte[]> record) {
         return new Entry(index(record), micros(record), epoch(record), text(record));
     }
 
-    /** A record of a later version as an entry that nobody takes for one of this version. */
+    /** Converts a record of a later version to an entry that cannot be mistaken for one of this version. */
     static Entry later(ConsumerRecord<byte[], byte[]> record) {
         byte[] header = header(record);
         int version = header == null ? 0 : header[0];

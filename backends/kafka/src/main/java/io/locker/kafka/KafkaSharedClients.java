@@ -4,17 +4,17 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 
 /**
- * What the logs of one topic share.
+ * The clients that the logs of one topic share.
  *
- * @param address where they are
- * @param clients makes clients of Kafka
- * @param appender appends for all of them
- * @param topics looks at the topics
+ * @param address the address
+ * @param clients the factory for Kafka's clients
+ * @param appender the appender for all logs
+ * @param topics the manager of the topics
  */
 record KafkaSharedClients(KafkaAddress address, KafkaClientFactory clients, KafkaAppender appender, KafkaTopics topics)
         implements AutoCloseable {
 
-    /** Makes clients; no I/O that is waited for. */
+    /** Creates the clients, without blocking on I/O. */
     static KafkaSharedClients connect(KafkaAddress address, Duration timeout, TimeSource time) {
         KafkaClientFactory clients = new KafkaClientFactory(address, timeout, time);
         return new KafkaSharedClients(address, clients, new KafkaAppender(clients), new KafkaTopics(address, clients));

@@ -30,19 +30,20 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The snapshots of one log, in the partition of the same number of a topic beside it.
+ * The snapshots of one log, stored in the partition with the same number in the snapshot topic.
  *
- * <p>A snapshot is packed and cut into chunks, which several clients may write at once; a head that is written last
- * says that all of them are there, and where. So the newest is found from the end, and half a snapshot is none. Older
- * ones, and the entries before them, are deleted when they are {@code keep} older than the newest.
+ * <p>A snapshot is compressed and split into chunks, and several clients may write at once. A header, written last,
+ * marks it as complete and locates the chunks. The newest snapshot is therefore found by searching from the end, and an
+ * incomplete one is ignored. Older snapshots, and the entries before them, are deleted once they are {@code keep} older
+ * than the newest.
  *
- * <p>Kafka can lose the last entries of the log and keep a snapshot of them. Such a snapshot counts as none.
+ * <p>Kafka can lose the last entries of the log but keep a snapshot of them. Such a snapshot is ignored.
  */
 final class KafkaSnapshots {
     private static final System.Logger LOG = System.getLogger(KafkaSnapshots.class.getName());
     private static final int CHUNK_BYTES = 512 * 1024;
 
-    /** How the snapshots begin that {@link Replica#wasTakenAt} can judge, by their first line. */
+    /** The prefix of the snapshots whose first line {@link Replica#wasTakenAt} can check. */
     private static final String KNOWN_FORMAT = "locker-snapshot 1 ";
 
     private static final int FIRST_LINE_BYTES = 256;
@@ -63,15 +64,15 @@ final class KafkaSnapshots {
     }
 
     /**
-     * The head of a snapshot.
+     * The header of a snapshot.
      *
-     * @param index the last entry that is in it
-     * @param origin when the log was made, and over how many partitions the locks are spread
+     * @param index the index of its last entry
+     * @param origin when the log was created, and with how many partitions
      * @param first the offset of its first chunk
-     * @param chunks how many chunks it has
+     * @param chunks the number of chunks
      * @param id the key of its chunks
-     * @param offset where the head is
-     * @param millis when the broker took it
+     * @param offset the offset of the header
+     * @param millis when the broker appended the header
      */
     record SnapshotHeader(long index, LogCreation origin, long first, int chunks, String id, long offset, long millis) {
 
@@ -80,28 +81,28 @@ final class KafkaSnapshots {
         }
 
         static SnapshotHeader of(ConsumerRecord<byte[], byte[]> record) {
-            String[] words = KafkaRecordFormat.text(record).split(" ", -1);
-            LogCreation made = new LogCreation(Long.parseLong(words[1]), Integer.parseInt(words[2]));
+            String[] fields = KafkaRecordFormat.text(record).split(" ", -1);
+            LogCreation made = new LogCreation(Long.parseLong(fields[1]), Integer.parseInt(fields[2]));
             return new SnapshotHeader(
-                    Long.parseLong(words[0]),
+                    Long.parseLong(fields[0]),
                     made,
-                    Long.parseLong(words[3]),
-                    Integer.parseInt(words[4]),
-                    words[5],
+                    Long.parseLong(fields[3]),
+                    Integer.parseInt(fields[4]),
+                    fields[5],
                     record.offset(),
                     record.timestamp());
         }
     }
 
     /**
-     * How a log began.
+     * The creation of a log.
      *
-     * @param micros when it was made, by the broker's clock
-     * @param partitions over how many partitions the locks were spread then
+     * @param micros when it was created, by the broker's clock
+     * @param partitions the number of partitions at that time
      */
     record LogCreation(long micros, int partitions) {}
 
-    /** The heads of complete snapshots before an offset, from the last to the first. */
+    /** A backward search for the headers of complete snapshots before an offset. */
     private static final class SnapshotHeaderSearch {
         private final KafkaRangeReader reader;
         private final Uuid topic;
@@ -149,20 +150,20 @@ final class KafkaSnapshots {
     }
 
     /**
-     * What there is.
+     * The available part of a log, and its newest snapshot.
      *
-     * @param begin the first offset that the log has
-     * @param newest the head of the newest complete snapshot whose last and next entries the log still has
+     * @param begin the first offset that the log still has
+     * @param newest the header of the newest complete snapshot whose last and next entries the log still has
      */
     record AvailableSnapshots(long begin, Optional<SnapshotHeader> newest) {}
 
-    /** Looks at what there is. */
-    AvailableSnapshots look(Uuid topic) {
-        return look(topic, Long.MAX_VALUE);
+    /** Finds the start of the log and the newest snapshot. */
+    AvailableSnapshots survey(Uuid topic) {
+        return survey(topic, Long.MAX_VALUE);
     }
 
-    /** Looks at what there is, but for snapshots that go beyond an index. */
-    AvailableSnapshots look(Uuid topic, long index) {
+    /** Finds the start of the log and the newest snapshot at or before an index. */
+    AvailableSnapshots survey(Uuid topic, long index) {
         try (KafkaRangeReader reader = new KafkaRangeReader(clients, topicPartition)) {
             long logBegin = reader.begin(log);
             SnapshotHeaderSearch heads = new SnapshotHeaderSearch(reader, topic);
@@ -196,14 +197,14 @@ final class KafkaSnapshots {
                 return LastEntry.TRIMMED;
             }
             String start = unpack(chunk.get().value(), FIRST_LINE_BYTES);
-            // A snapshot of a later version is not passed over: it has to stop whoever loads it.
+            // A snapshot of a later version is not skipped, because it must stop the client that loads it.
             boolean replaced = start.startsWith(KNOWN_FORMAT)
                     && !Replica.wasTakenAt(new Snapshot(head.index, start), KafkaRecordFormat.entry(entry.get()));
             return replaced ? LastEntry.LOST : LastEntry.IN_LOG;
         }
     }
 
-    /** The index from which on all can be read: that of the oldest snapshot, or 0 if the log has its first entries. */
+    /** Returns the oldest readable index: that of the oldest snapshot, or 0 if the log still has its first entries. */
     long oldest(Uuid topic) {
         try (KafkaRangeReader reader = new KafkaRangeReader(clients, topicPartition)) {
             long logBegin = reader.begin(log);
@@ -217,7 +218,7 @@ final class KafkaSnapshots {
         }
     }
 
-    /** The snapshot with that head; empty if it was deleted meanwhile. */
+    /** Loads the snapshot with the given header; returns empty if it has been deleted. */
     Optional<Snapshot> load(SnapshotHeader head) {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         int[] found = {0};
@@ -260,14 +261,14 @@ final class KafkaSnapshots {
         }
     }
 
-    /** Keeps a snapshot. */
+    /** Saves a snapshot. */
     void save(Snapshot snapshot, Uuid topic, LogCreation made) {
         byte[] packed = pack(snapshot.text());
         String id = UUID.randomUUID().toString();
         byte[] key = id.getBytes(StandardCharsets.US_ASCII);
         long first = Long.MAX_VALUE;
         int chunks = 0;
-        // One after the other, so that they lie in order.
+        // Append the chunks one at a time, so that they are stored in order.
         for (int from = 0; from < packed.length; from += CHUNK_BYTES) {
             byte[] chunk = Arrays.copyOfRange(packed, from, Math.min(packed.length, from + CHUNK_BYTES));
             first = Math.min(first, append(Kind.CHUNK, topic, key, chunk));
@@ -283,9 +284,9 @@ final class KafkaSnapshots {
     }
 
     /**
-     * Deletes what is not needed any more. Of all snapshots that are old enough the one that goes furthest is kept, and
-     * everything behind it: so whoever else deletes, or still writes, at the same time cannot be left with entries that
-     * no snapshot leads up to.
+     * Deletes obsolete snapshots and entries. Of the snapshots that are old enough, the most advanced one is kept, with
+     * everything after it. A client that deletes or writes concurrently therefore cannot leave a gap between the
+     * snapshots and the entries.
      */
     void tidy(Uuid topic, long logBegin, SnapshotHeader newest) {
         try (KafkaRangeReader reader = new KafkaRangeReader(clients, topicPartition)) {

@@ -84,7 +84,7 @@ final class KafkaTailReader implements AutoCloseable {
         return repeated == null ? records : records.subList(1, records.size());
     }
 
-    /** Has the consumer replaced if it has made no progress for so many nanoseconds. */
+    /** Requests a new consumer if the current one has made no progress for the given nanoseconds. */
     void renewIfSilent(long silence) {
         if (clients.nanos() - progressAt >= Math.max(silence, starting ? KafkaClientFactory.STARTUP_TIME : 0)) {
             wakeUp();

@@ -20,7 +20,9 @@ import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** The two topics of an address: makes them if they are not there, and looks whether locks are safe in them. */
+/**
+ * The two topics of an address. Creates them if they are missing, and checks that their settings are safe for locks.
+ */
 final class KafkaTopics {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -32,10 +34,10 @@ final class KafkaTopics {
     private final TopicConfigCheck rules;
 
     /**
-     * The topics as they are now.
+     * The current state of the topics.
      *
-     * @param id the id of the topic with the logs; another one after it was deleted and made anew
-     * @param partitions how many logs there are
+     * @param id the id of the log topic, which changes if it is deleted and re-created
+     * @param partitions the number of logs
      */
     record ExistingTopics(Uuid id, int partitions) {}
 
@@ -45,7 +47,7 @@ final class KafkaTopics {
         rules = new TopicConfigCheck(address);
     }
 
-    /** Returns the topics, made if they are not there; refuses unsafe ones. */
+    /** Returns the topics, creating them if they are missing; refuses unsafe ones. */
     ExistingTopics open() {
         return open(address.shape().partitionsToMake(), false);
     }
@@ -145,13 +147,13 @@ final class KafkaTopics {
         }
     }
 
-    /** Whether the topic is another one than it was. */
+    /** Returns whether the topic has been replaced by one with another id. */
     boolean isAnother(Uuid id) {
         TopicDescription log = describe(List.of(address.topic())).get(address.topic());
         return log == null || !log.topicId().equals(id);
     }
 
-    /** What there is of some topics. */
+    /** Describes those of the given topics that exist. */
     Map<String, TopicDescription> describe(List<String> topics) {
         Map<String, TopicDescription> found = new HashMap<>();
         clients.admin().describeTopics(topics).topicNameValues().forEach((topic, described) -> {
@@ -166,7 +168,7 @@ final class KafkaTopics {
         return found;
     }
 
-    /** A topic that was made is not known to all brokers at once. */
+    /** Waits for new topics, because not all brokers learn of them at once. */
     private Map<String, TopicDescription> await(List<String> topics) {
         long started = clients.nanos();
         while (true) {

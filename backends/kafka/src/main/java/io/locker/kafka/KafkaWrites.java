@@ -53,7 +53,7 @@ public final class KafkaWrites implements AutoCloseable {
         /**
          * Receives the next write. Called by one thread at a time; slow work holds up this reader only.
          *
-         * @param write the write, which counts
+         * @param write the valid write
          */
         void write(Write write);
 
@@ -121,7 +121,7 @@ public final class KafkaWrites implements AutoCloseable {
                     "A guard requires an exclusive hold, not a shared hold or a permit. name=" + hold.name());
         }
         String lock = hold.name().value();
-        // Readers cannot tell that a kept lock was released. They pass over a write without a token.
+        // Readers cannot tell that a kept lock was released. They skip a write without a token.
         byte[] value = (isReleased(hold) ? "" : hold.token() + "\n" + text).getBytes(StandardCharsets.UTF_8);
         return backend.logs()
                 .get(PartitionedLog.partitionOf(hold.name(), partitions()))

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** What the settings of a topic must be so that locks are safe in it. */
+/** The topic settings that locks need to be safe. */
 final class TopicConfigCheck {
     private static final int LEAST_BYTES = 1_048_588;
     private static final int BYTES_TO_MAKE = KafkaClientFactory.MOST_BYTES;
@@ -22,7 +22,7 @@ final class TopicConfigCheck {
     private final KafkaAddress address;
     private final List<TopicRule> rules = new ArrayList<>();
 
-    /** One setting: what it must be, in words, and what else it would do. */
+    /** A rule for one setting: the required value in words, and the consequence of violating it. */
     private record TopicRule(String setting, String needed, Predicate<String> isMet, String otherwise) {}
 
     TopicConfigCheck(KafkaAddress address) {
@@ -60,7 +60,7 @@ final class TopicConfigCheck {
         rules.add(new TopicRule(setting, needed, needed::equals, otherwise));
     }
 
-    /** The settings with which a topic is made. */
+    /** Returns the settings for a new topic. */
     Map<String, String> toMake() {
         Map<String, String> settings = new LinkedHashMap<>();
         rules.forEach(rule -> settings.put(rule.setting, rule.needed));

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an address says. */
+/** Tests the parsing of addresses. */
 final class KafkaAddressTest {
 
     private static KafkaAddress address(String text) {
@@ -23,7 +23,7 @@ final class KafkaAddressTest {
     @Nested
     class Places {
         @Test
-        void brokersWithoutAPortHaveTheUsualOne() {
+        void brokersWithoutAPortGetTheDefaultPort() {
             assertThat(address("kafka://one,two:19092/orders").servers()).isEqualTo("one:9092,two:19092");
         }
 
@@ -35,7 +35,7 @@ final class KafkaAddressTest {
         }
 
         @Test
-        void snapshotsLieBesideTheTopic() {
+        void theSnapshotTopicIsNamedAfterTheLogTopic() {
             assertThat(address("kafka://one/orders").snapshots()).isEqualTo("orders-snapshots");
         }
 
@@ -46,7 +46,7 @@ final class KafkaAddressTest {
         }
 
         @Test
-        void aTopicThatKafkaWouldNotTakeIsRefused() {
+        void anInvalidTopicNameIsRefused() {
             assertThatThrownBy(() -> address("kafka://one/a/b")).hasMessageContaining("topic=a/b");
         }
 
@@ -61,7 +61,7 @@ final class KafkaAddressTest {
     @Nested
     class Parameters {
         @Test
-        void thoseOfTheTopicAreNumbersAndTimes() {
+        void theTopicParametersAreParsed() {
             KafkaAddress.TopicRequirements shape = address("kafka://one/orders?partitions=4&replication=2&keep=5min")
                     .shape();
 
@@ -70,7 +70,7 @@ final class KafkaAddressTest {
         }
 
         @Test
-        void moreThanHalfOfTheCopiesMustHaveAnEntry() {
+        void aMajorityOfReplicasMustHaveAnEntry() {
             assertThat(address("kafka://one?replication=1").shape().copiesInStep())
                     .isEqualTo(1);
             assertThat(address("kafka://one").shape().copiesInStep()).isEqualTo(2);
@@ -79,19 +79,19 @@ final class KafkaAddressTest {
         }
 
         @Test
-        void whatIsNoNumberIsRefused() {
+        void aNonNumericValueIsRefused() {
             assertThatThrownBy(() -> address("kafka://one?partitions=0")).hasMessageContaining("partitions=0");
             assertThatThrownBy(() -> address("kafka://one?replication=x")).hasMessageContaining("replication=x");
             assertThatThrownBy(() -> address("kafka://one?keep=soon")).hasMessageContaining("keep=soon");
         }
 
         @Test
-        void unknownOnesAreRefused() {
+        void unknownParametersAreRefused() {
             assertThatThrownBy(() -> address("kafka://one?acks=0")).hasMessageContaining("parameter=acks");
         }
 
         @Test
-        void thoseOfKafkasClientsArePassedOn() {
+        void kafkaClientSettingsArePassedOn() {
             assertThat(address("kafka://one?security.protocol=SSL&ssl.truststore.location=/ca.pem")
                             .access()
                             .settings())
@@ -100,7 +100,7 @@ final class KafkaAddressTest {
         }
 
         @Test
-        void aFileMayHaveThemInstead(@TempDir Path folder) throws Exception {
+        void kafkaClientSettingsMayComeFromAFile(@TempDir Path folder) throws Exception {
             Path file = folder.resolve("client.properties");
             Files.writeString(file, "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\n");
 
@@ -135,7 +135,7 @@ final class KafkaAddressTest {
         }
 
         @Test
-        void aFileThatIsNotThereIsRefused() {
+        void aMissingFileIsRefused() {
             assertThatThrownBy(() -> address("kafka://one?config=/no/such/file"))
                     .hasMessageContaining("config=/no/such/file");
         }

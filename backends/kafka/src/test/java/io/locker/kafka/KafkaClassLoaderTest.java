@@ -8,7 +8,7 @@ import io.locker.testkit.process.ApplicationClassLoader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An application with a class loader of its own opens Kafka from a thread that does not know it. */
+/** Tests an application with its own class loader that opens Kafka from a thread with another context class loader. */
 @Tag("ci")
 class KafkaClassLoaderTest {
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Three brokers, with three copies of each log. The second one leads, and is harmed. */
+/** Tests three brokers with three replicas of each log. The second broker is the leader, and suffers the faults. */
 @Timeout(120)
 @Tag("slow")
 final class KafkaClusterTest {
@@ -150,7 +150,7 @@ final class KafkaClusterTest {
     }
 
     @Test
-    void nothingIsTakenWhileTooFewCopiesAreInStep() throws Exception {
+    void noLockIsGrantedWhileTooFewReplicasAreInSync() throws Exception {
         try (Locker one = client();
                 Locker other = client()) {
             Hold hold = one.lock("a").acquire();

@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What was appended more than once, as after a retry of what had arrived, counts once. */
+/** Tests that an entry appended twice, as after a needless retry, takes effect once. */
 @Timeout(180)
 final class KafkaDuplicateEntryTest {
     private static final LockerOptions OPTIONS = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
@@ -27,7 +27,7 @@ final class KafkaDuplicateEntryTest {
     /**
      * Appends everything twice.
      *
-     * @param log where
+     * @param log the underlying log
      */
     private record DuplicatingLog(LogBackend log) implements LogBackend {
         @Override
@@ -73,7 +73,7 @@ final class KafkaDuplicateEntryTest {
     }
 
     @Test
-    void whoAppendsAllTwiceHasOnePlaceInTheQueueAndOneGrant() throws Exception {
+    void duplicatedEntriesGiveOnePlaceInTheQueueAndOneGrant() throws Exception {
         try (Locker one = repeating();
                 Locker other = repeating()) {
             Hold hold = one.lock("a").acquire();

@@ -34,11 +34,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Somebody who comes to a log of many records, with a snapshot and without one. Prints time and memory. */
+/** Tests a client that joins a long log, with and without a snapshot. Prints the time and memory used. */
 @Timeout(600)
 @Tag("ci")
 final class KafkaLateJoinTest {
-    private static final int SOME = 25_001; // the last one releases
+    private static final int SOME = 25_001; // odd, so that the last record is a release
     private static final int MANY = 1_000_001;
     private static final int AT_MOST_BEHIND = 30_000;
     private static final Duration LEASE = Duration.ofMinutes(5);
@@ -76,7 +76,7 @@ final class KafkaLateJoinTest {
         }
     }
 
-    /** Waits until the one who is there has applied all, and somebody has saved a snapshot behind an index. */
+    /** Waits until the first client has applied all entries, and a snapshot beyond the given index has been saved. */
     private static void awaitSnapshot(KafkaTestTopic testTopic, Locker first, long index) {
         Await.until(PATIENCE, "all is applied", () -> isFree(first, "pumped"));
         try (LogBackend log = testTopic.open()) {
@@ -128,7 +128,7 @@ final class KafkaLateJoinTest {
         return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
-    /** The log has all its entries, so it can do without. */
+    /** Deletes the snapshots, which a log that still has all its entries does not need. */
     private static void forgetSnapshots(KafkaTestTopic testTopic) throws Exception {
         try (org.apache.kafka.clients.admin.Admin admin = org.apache.kafka.clients.admin.Admin.create(
                 java.util.Map.of("bootstrap.servers", testTopic.broker()))) {

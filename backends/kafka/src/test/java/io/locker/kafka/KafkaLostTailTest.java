@@ -78,7 +78,7 @@ final class KafkaLostTailTest {
     }
 
     @Test
-    void aSnapshotAtAReplacedEntryIsPassedOver() {
+    void aSnapshotAtAReplacedEntryIsSkipped() {
         try (LogBackend log = KafkaTestTopic.onSharedBroker("").open()) {
             Snapshot sound = snapshotAtEnd(log);
             log.save(sound);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Brokers that die, topics that go, and networks that lead nowhere. */
+/** Tests brokers that die, topics that are deleted, and unreachable addresses. */
 @Timeout(120)
 final class KafkaOutageTest {
     private static final Duration LONG = Duration.ofMinutes(5);
@@ -34,7 +34,7 @@ final class KafkaOutageTest {
     class ABroker {
         @Test
         @Tag("slow")
-        void thatIsKilledAndStartedAgainKnowsWhoHoldsWhat() throws Exception {
+        void aRestartedBrokerStillHasAllHolds() throws Exception {
             try (TestServer broker = TestServers.own(KafkaLaunchConfig.PLAIN.with("broker.session.timeout.ms=2000"))) {
                 KafkaTestTopic testTopic = KafkaTestTopic.on(broker, "replication=1&partitions=1");
                 try (Locker one = client(testTopic.address(), LONG);
@@ -56,7 +56,7 @@ final class KafkaOutageTest {
 
         /** No name server is asked for this host, which is a malformed IPv6 address. */
         @Test
-        void whoseHostIsNotKnownYetMayBeThereLater() {
+        void anUnknownHostIsATransientFailure() {
             assertThatThrownBy(() -> Locker.open("kafka://[1:2]:9092/locker").close())
                     .hasMessageStartingWith("Kafka cannot be reached, because no host of the address can be resolved.")
                     .isInstanceOfSatisfying(
@@ -65,7 +65,7 @@ final class KafkaOutageTest {
         }
 
         @Test
-        void thatNobodyIsAtIsToldInOneSentenceWithinTheTimeout() throws Exception {
+        void aClosedPortIsReportedInOneSentenceWithinTheTimeout() throws Exception {
             int port = TestServers.freePort();
             long started = System.nanoTime();
 
@@ -84,7 +84,7 @@ final class KafkaOutageTest {
     @Nested
     class ATopic {
         @Test
-        void thatWasDeletedAndMadeAnewIsAnotherLog() throws Exception {
+        void aRecreatedTopicIsADifferentLog() throws Exception {
             KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
             try (Locker old = client(testTopic.address(), Duration.ofSeconds(30))) {
                 Hold lost = old.lock("a").acquire();
@@ -107,7 +107,7 @@ final class KafkaOutageTest {
         }
 
         @Test
-        void thatWasDeletedIsRecreatedByARunningClient() throws Exception {
+        void aDeletedTopicIsRecreatedByARunningClient() throws Exception {
             KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
             testTopic.open().close();
             try (Locker running = client(testTopic.with("replication=1").address(), Duration.ofSeconds(6))) {
@@ -120,7 +120,7 @@ final class KafkaOutageTest {
         }
 
         @Test
-        void thatWasMadeAnewWithMorePartitionsIsRefusedByOldClients() throws Exception {
+        void oldClientsRefuseATopicRecreatedWithMorePartitions() throws Exception {
             KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
             try (LogBackend old = testTopic.open()) {
                 delete(testTopic);
@@ -133,7 +133,7 @@ final class KafkaOutageTest {
         }
 
         @Test
-        void doesNotHaveWhatWasMeantForTheOneBefore() throws Exception {
+        void aRecreatedTopicIgnoresEntriesMeantForItsPredecessor() throws Exception {
             KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
             try (LogBackend old = testTopic.open()) {
                 old.append("a");

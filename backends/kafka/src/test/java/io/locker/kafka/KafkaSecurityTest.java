@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A broker with TLS and passwords, at which everybody has only the permissions that were given. */
+/** Tests a broker with TLS and passwords, whose users have only explicitly granted permissions. */
 @Timeout(180)
 @Tag("slow")
 final class KafkaSecurityTest {
@@ -89,7 +89,7 @@ final class KafkaSecurityTest {
         }
     }
 
-    /** The permissions that the page on this backend lists. */
+    /** Grants the permissions that the documentation of this backend lists. */
     private static void allow() throws Exception {
         Map<String, Object> settings =
                 new HashMap<>(KafkaAddress.of(BackendUri.parse(address("admin", "admin", "locker")))
@@ -164,7 +164,7 @@ final class KafkaSecurityTest {
     }
 
     @Test
-    void whoHasTheListedPermissionsGetsLocks() throws Exception {
+    void theDocumentedPermissionsAreEnoughForLocks() throws Exception {
         try (Locker locker = open(address("locker", SECRET, "locker"));
                 Hold hold = locker.lock("a").acquire()) {
             assertThat(hold.isValid()).isTrue();
@@ -172,7 +172,7 @@ final class KafkaSecurityTest {
     }
 
     @Test
-    void aFileMayHaveThePassword() throws Exception {
+    void thePasswordMayComeFromAFile() throws Exception {
         String whole = address("locker", SECRET, "locker");
         Path file = folder.resolve("client.properties");
         Files.writeString(file, "sasl.jaas.config=" + LOGIN + " username=locker password=" + SECRET + ";\n");
@@ -185,7 +185,7 @@ final class KafkaSecurityTest {
     }
 
     @Test
-    void aWrongPasswordIsToldAndNotShown() {
+    void aWrongPasswordIsReportedAndNotPrinted() {
         assertThatThrownBy(() -> open(address("locker", "mistaken", "locker")).close())
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageStartingWith("Authentication with Kafka failed; check the user name")
@@ -193,7 +193,7 @@ final class KafkaSecurityTest {
     }
 
     @Test
-    void aMissingPermissionIsTold() {
+    void aMissingPermissionIsReported() {
         assertThatThrownBy(() -> open(address("nobody", "nothing", "locker")).close())
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageStartingWith("This Kafka user lacks a permission that Locker needs");
@@ -209,7 +209,7 @@ final class KafkaSecurityTest {
     }
 
     @Test
-    void whoComesWithoutTlsIsToldWithinTheTimeout() {
+    void aClientWithoutTlsGetsAnErrorWithinTheTimeout() {
         String plain = "kafka://127.0.0.1:" + broker.port() + "/locker";
 
         assertThatThrownBy(() -> open(plain).close())

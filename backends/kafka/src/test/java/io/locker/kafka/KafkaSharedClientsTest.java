@@ -28,7 +28,7 @@ final class KafkaSharedClientsTest {
             log.save(new LogBackend.Snapshot(log.append("a"), "old"));
             KafkaSnapshots snapshots = new KafkaSnapshots(connection, 0);
             KafkaSnapshots.SnapshotHeader old =
-                    snapshots.look(connection.topics().open().id()).newest().orElseThrow();
+                    snapshots.survey(connection.topics().open().id()).newest().orElseThrow();
 
             log.save(new LogBackend.Snapshot(log.append("b"), "new"));
 
@@ -37,7 +37,7 @@ final class KafkaSharedClientsTest {
     }
 
     @Test
-    void settingsArePassedOnButForGroupsAndTransactions(@TempDir Path directory) throws IOException {
+    void allSettingsExceptGroupsAndTransactionsArePassedOn(@TempDir Path directory) throws IOException {
         Path file = Files.write(
                 directory.resolve("kafka.properties"),
                 List.of("retry.backoff.ms=70", "group.id=shop", "transactional.id=shop"));

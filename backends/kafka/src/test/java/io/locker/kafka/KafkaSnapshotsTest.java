@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What is forgotten, and when; and snapshots that are not whole. */
+/** Tests when entries and snapshots are deleted, and the handling of incomplete snapshots. */
 @Timeout(180)
 final class KafkaSnapshotsTest {
 
-    /** A text that packing makes hardly shorter, so that it takes several chunks. */
+    /** Returns barely compressible text, which therefore needs several chunks. */
     private static String large(long seed) {
         Random random = new Random(seed);
         StringBuilder text = new StringBuilder();
@@ -34,7 +34,7 @@ final class KafkaSnapshotsTest {
     }
 
     @Test
-    void entriesBeforeASnapshotAreForgottenWhenTheirTimeIsOver() {
+    void entriesBeforeASnapshotAreDeletedAfterTheirRetention() {
         KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("&keep=0s");
         try (LogBackend log = testTopic.open();
                 LogBackend other = testTopic.open()) {
@@ -70,7 +70,7 @@ final class KafkaSnapshotsTest {
 
     @Test
     @Tag("slow")
-    void aBacklogOfSnapshotsIsForgottenHoweverLongThatTakes() {
+    void aBacklogOfSnapshotsIsDeletedHoweverLongThatTakes() {
         KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("&keep=1h");
         long first;
         try (LogBackend log = testTopic.open()) {
@@ -91,7 +91,7 @@ final class KafkaSnapshotsTest {
     }
 
     @Test
-    void aSnapshotOfManyChunksComesBackAsItWas() {
+    void aSnapshotOfManyChunksIsReadBackUnchanged() {
         KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("&keep=0s");
         try (LogBackend log = testTopic.open()) {
             long first = log.append("a");
@@ -105,7 +105,7 @@ final class KafkaSnapshotsTest {
     }
 
     @Test
-    void halfASnapshotIsNone() throws Exception {
+    void anIncompleteSnapshotIsIgnored() throws Exception {
         KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("&keep=0s");
         try (LogBackend log = testTopic.open()) {
             Snapshot whole = new Snapshot(log.append("a"), "state");
@@ -131,7 +131,7 @@ final class KafkaSnapshotsTest {
     }
 
     @Test
-    void aLogWhoseSnapshotsAreGoneSaysSo() throws Exception {
+    void missingSnapshotsAreReported() throws Exception {
         KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("&keep=0s");
         try (LogBackend log = testTopic.open()) {
             log.append("a");

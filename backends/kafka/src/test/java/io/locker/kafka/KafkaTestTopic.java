@@ -19,7 +19,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.Uuid;
 
-/** A topic of its own on the broker that all tests share. */
+/** One test's own topic on the broker that all tests share. */
 final class KafkaTestTopic {
     private static final AtomicLong TOPICS = new AtomicLong(System.currentTimeMillis());
 
@@ -32,7 +32,7 @@ final class KafkaTestTopic {
         this.address = address;
     }
 
-    /** The first requests that a young broker serves take long on a busy machine, which is no matter of any test. */
+    /** Allows for a newly started broker, whose first requests are slow on a busy machine; no test is about that. */
     static KafkaTestTopic onSharedBroker(String parameters) {
         TestServer broker = TestServers.shared(KafkaLaunchConfig.PLAIN);
         WARM.computeIfAbsent(broker.url(), url -> {
@@ -46,12 +46,12 @@ final class KafkaTestTopic {
         return new KafkaTestTopic(broker.url() + "/test-" + TOPICS.incrementAndGet() + '?' + parameters);
     }
 
-    /** The same topic, asked for in another way. */
+    /** Returns the same topic with other address parameters. */
     KafkaTestTopic with(String parameters) {
         return new KafkaTestTopic(address.substring(0, address.indexOf('?') + 1) + parameters);
     }
 
-    /** The broker as Kafka's own clients want it. */
+    /** Returns the broker's address in the format of Kafka's own clients. */
     String broker() {
         return address.substring("kafka://".length(), address.indexOf('/', "kafka://".length()));
     }
@@ -64,7 +64,7 @@ final class KafkaTestTopic {
         return address;
     }
 
-    /** Deletes topics, and waits until the broker knows it too. A client may have made them anew by then. */
+    /** Deletes topics, and waits until the broker knows it too. A client may have re-created them by then. */
     void delete(String... topics) throws Exception {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker()))) {
             List<String> names = List.of(topics);

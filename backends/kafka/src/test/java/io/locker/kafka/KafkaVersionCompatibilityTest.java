@@ -28,11 +28,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Two versions of Locker at one log: the older one takes no part in what it does not know, and says so. */
+/**
+ * Tests two versions of Locker on one log: the older one stops at data that it does not understand, and reports that.
+ */
 @Timeout(180)
 final class KafkaVersionCompatibilityTest {
 
-    /** All is told at once here, so nothing waits for as long. */
+    /** A timeout that is never reached, because every failure here is reported immediately. */
     private static final Duration PATIENT = Duration.ofSeconds(20);
 
     private final KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
@@ -78,7 +80,7 @@ final class KafkaVersionCompatibilityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"record", "locker-log 2 later 1", "locker-log 1 later 1\nteleport a b"})
-    void whatALaterVersionWroteStopsTheOlderOneLoudly(String written) throws Exception {
+    void anEntryOfALaterVersionStopsAnOlderClientWithAnError(String written) throws Exception {
         try (Locker older = client()) {
             Hold hold = older.lock("a").acquire();
 
@@ -106,7 +108,7 @@ final class KafkaVersionCompatibilityTest {
     }
 
     @Test
-    void snapshotsOfALaterVersionAreNotTakenForNone() throws Exception {
+    void snapshotsOfALaterVersionAreNotTreatedAsMissing() throws Exception {
         testTopic.open().close();
         appendRecord(testTopic.topic() + "-snapshots");
 
@@ -118,7 +120,7 @@ final class KafkaVersionCompatibilityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"record", "locker-log 2 later 1"})
-    void whoReadsWritesIsToldThatItCannotGoOn(String written) throws Exception {
+    void aReaderOfWritesIsToldThatItCannotContinue(String written) throws Exception {
         CompletableFuture<BackendUnavailableException> ended = new CompletableFuture<>();
         try (KafkaWrites writes = KafkaWrites.open(testTopic.address());
                 Reading reading = writes.read(0, 0, new Reader() {

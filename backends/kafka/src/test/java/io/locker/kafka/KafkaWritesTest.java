@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Writes in the log of the locks: those of the holder count, whatever anybody believes. */
+/** Tests fenced writes in the log of the locks: only those of the actual holder are valid. */
 @Timeout(180)
 final class KafkaWritesTest {
     private final KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
@@ -38,7 +38,7 @@ final class KafkaWritesTest {
         one.close();
     }
 
-    /** Remembers what counts. */
+    /** Records the valid writes. */
     private static final class RecordingReader implements Reader {
         private final List<Write> writes = new CopyOnWriteArrayList<>();
         private final List<BackendUnavailableException> ends = new CopyOnWriteArrayList<>();
@@ -58,7 +58,7 @@ final class KafkaWritesTest {
         }
     }
 
-    /** Reads all up to a write that counts for certain. */
+    /** Reads all writes up to one that is certainly valid. */
     private List<String> read(long after) throws Exception {
         RecordingReader told = new RecordingReader();
         try (Reading reading = writes.read(0, after, told);
@@ -72,7 +72,7 @@ final class KafkaWritesTest {
     }
 
     @Test
-    void theWriteOfAHolderCounts() throws Exception {
+    void theWriteOfAHolderIsValid() throws Exception {
         try (Hold hold = one.lock("a").acquire()) {
             long index = writes.write(hold, "two\nlines");
 
@@ -86,7 +86,7 @@ final class KafkaWritesTest {
     }
 
     @Test
-    void theWriteOfALateHolderDoesNot() throws Exception {
+    void theWriteOfAStaleHolderIsIgnored() throws Exception {
         Hold late = one.lock("a").acquire();
         writes.write(late, "in time");
         other.lock("a").breakHolds("test");
@@ -101,7 +101,7 @@ final class KafkaWritesTest {
     }
 
     @Test
-    void theWriteOfAReleasedHoldOfAKeptLockDoesNot() throws Exception {
+    void theWriteOfAReleasedHoldOfAKeptLockIsIgnored() throws Exception {
         try (Hold granted = one.lock("a").acquire()) {
             writes.write(granted, "held");
             writes.write(releasedButKept(granted), "released");
@@ -111,7 +111,8 @@ final class KafkaWritesTest {
     }
 
     /**
-     * Released for its program, while the log still shows its grant. Whether a client keeps a lock depends on speed.
+     * Returns a hold that is released while the log still shows its grant. Whether a real client keeps a lock depends
+     * on timing.
      */
     private static Hold releasedButKept(Hold granted) {
         return (Hold) Proxy.newProxyInstance(
@@ -124,7 +125,7 @@ final class KafkaWritesTest {
     }
 
     @Test
-    void aHoldOfOneLockIsNoneOfAnother() throws Exception {
+    void writesUnderDifferentLocksAreIndependent() throws Exception {
         try (Hold a = one.lock("a").acquire();
                 Hold b = one.lock("b").acquire()) {
             writes.write(a, "a");
@@ -135,7 +136,7 @@ final class KafkaWritesTest {
     }
 
     @Test
-    void aReaderGoesOnWhereItWas() throws Exception {
+    void aReaderResumesAtItsLastIndex() throws Exception {
         try (Hold hold = one.lock("a").acquire()) {
             writes.write(hold, "first");
             long second = writes.write(hold, "second");

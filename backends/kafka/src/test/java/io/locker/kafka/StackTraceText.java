@@ -3,7 +3,7 @@ package io.locker.kafka;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 
-/** What a failure would show in a log. */
+/** Renders a failure as it would appear in a log. */
 final class StackTraceText {
     private StackTraceText() {}
 

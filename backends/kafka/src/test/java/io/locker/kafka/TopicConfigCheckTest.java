@@ -46,7 +46,7 @@ final class TopicConfigCheckTest {
         admin.close();
     }
 
-    /** The controller takes the setting, and the broker hears of it a moment later. */
+    /** Changes a setting and waits for it, because the broker learns of it shortly after the controller. */
     private static void set(String topic, String setting, String value) throws Exception {
         Collection<AlterConfigOp> change = List.of(new AlterConfigOp(new ConfigEntry(setting, value), OpType.SET));
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
@@ -82,9 +82,9 @@ final class TopicConfigCheckTest {
                 .hasMessageContaining("--add-config " + setting + '=' + needed);
     }
 
-    /** The tests' broker has no such codec either, so it does not take the setting. */
+    /** The test broker also lacks this codec, so it would not accept the setting. */
     @Test
-    void aTopicThatIsPackedInAWayThatNobodyCanReadIsRefused() {
+    void aTopicWithAnUnavailableCompressionCodecIsRefused() {
         TopicConfigCheck rules = new TopicConfigCheck(KafkaAddress.of(BackendUri.parse(testTopic.address())));
         TopicDescription topic = new TopicDescription(testTopic.topic(), false, List.of());
         Config packed = new Config(List.of(new ConfigEntry("compression.type", "zstd")));
@@ -94,7 +94,7 @@ final class TopicConfigCheckTest {
     }
 
     @Test
-    void theTopicOfTheSnapshotsIsLookedAtToo() throws Exception {
+    void theSnapshotTopicIsCheckedToo() throws Exception {
         testTopic.open().close();
         set(testTopic.topic() + "-snapshots", "retention.ms", "1000");
 
@@ -102,7 +102,7 @@ final class TopicConfigCheckTest {
     }
 
     @Test
-    void aTopicWithoutCopiesIsRefusedUnlessTheAddressSaysSo() {
+    void anUnreplicatedTopicIsRefusedUnlessTheAddressAllowsIt() {
         testTopic.open().close();
 
         assertThatThrownBy(() -> testTopic.with("replication=3&partitions=1").open())
@@ -113,7 +113,7 @@ final class TopicConfigCheckTest {
     }
 
     @Test
-    void aTopicWithTooFewCopiesIsRefused() throws Exception {
+    void aTopicWithTooFewReplicasIsRefused() throws Exception {
         testTopic.open().close();
         for (String topic : List.of(testTopic.topic(), testTopic.topic() + "-snapshots")) {
             set(topic, "min.insync.replicas", "2");

@@ -42,17 +42,17 @@ final class AccountPasswordDeriver {
         }
     }
 
-    /** The password that an account has while it has this GECOS field. */
+    /** Returns the password that an account has while it has this GECOS field. */
     String password(PasswdEntry entry) {
         return mac("password:" + entry.name() + ":" + entry.gecos());
     }
 
-    /** The hash of that password. No password is used twice, so one salt does for all. */
+    /** The hash of that password. No password is used twice, so a single salt suffices. */
     String passwordHash(PasswdEntry entry) {
         return Sha256Crypt.hash(password(entry), "locker");
     }
 
-    /** A text that tells one secret from another, and that anybody may see. */
+    /** Returns a fingerprint that identifies the secret, and is safe to publish. */
     String fingerprint() {
         return mac("fingerprint");
     }

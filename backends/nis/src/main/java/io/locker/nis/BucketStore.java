@@ -42,7 +42,7 @@ final class BucketStore implements AutoCloseable {
         return Deadline.after(timeout, time);
     }
 
-    /** Reads a bucket, with a decoder that throws IllegalArgumentException for items that make no sense. */
+    /** Reads a bucket, with a decoder that throws IllegalArgumentException for invalid items. */
     <T> T read(String account, Deadline deadline, Function<GecosBucket, T> decoder) {
         return decode(passwd.read(account, deadline), decoder);
     }
@@ -56,7 +56,7 @@ final class BucketStore implements AutoCloseable {
     }
 
     /**
-     * Changes a bucket in one step.
+     * Changes a bucket atomically.
      *
      * @param change gets the present items under the version that the write will have, and returns what to write, if
      *     anything. It runs again whenever another writer came first

@@ -13,13 +13,16 @@ import java.util.stream.Stream;
 
 /**
  * What one account holds in its GECOS field: {@code version;key,field,field;key,field}. A tilde and two hexadecimal
- * digits stand for a character that means something here, to yppasswdd or to makedbm.
+ * digits stand for a character that is special in this format, to yppasswdd or to makedbm.
  *
  * @param version rises by one with each write of the account
  * @param items the fields of each lock or session that hashes to the account
  */
 record GecosBucket(long version, Map<String, List<String>> items) {
-    /** The most bytes of a bucket. With the rest of its line it stays below 1024; makedbm drops a longer line. */
+    /**
+     * The maximum size of a bucket in bytes. With the rest of its line it stays below 1024; makedbm drops a longer
+     * line.
+     */
     static final int CAPACITY = 880;
 
     private static final Pattern SPECIAL = Pattern.compile("[\\p{Cntrl}~;,:#\\\\]");
@@ -30,7 +33,7 @@ record GecosBucket(long version, Map<String, List<String>> items) {
         items = Collections.unmodifiableMap(new TreeMap<>(items));
     }
 
-    /** Reads a GECOS field; throws IllegalArgumentException if it is no bucket. */
+    /** Parses a GECOS field; throws IllegalArgumentException if it is not a valid bucket. */
     static GecosBucket decode(String gecos) {
         List<String> parts = List.of(gecos.split(";", -1));
         Map<String, List<String>> items = new TreeMap<>();
@@ -45,7 +48,7 @@ record GecosBucket(long version, Map<String, List<String>> items) {
         return new GecosBucket(number(parts.get(0)), items);
     }
 
-    /** Reads a field that is a number; throws IllegalArgumentException if it is none. */
+    /** Parses a numeric field; throws IllegalArgumentException if it is not a number. */
     static long number(String field) {
         if (!NUMBER.matcher(field).matches()) {
             throw new IllegalArgumentException("A number must have 1 to 16 digits.");
@@ -66,7 +69,7 @@ record GecosBucket(long version, Map<String, List<String>> items) {
         return encode().getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /** The bucket as the next write finds it: the same items in the next version. */
+    /** Returns the bucket with the same items and the next version, as the basis for the next write. */
     GecosBucket next() {
         return new GecosBucket(version + 1, items);
     }

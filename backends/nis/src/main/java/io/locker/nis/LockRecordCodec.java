@@ -14,7 +14,7 @@ import java.util.Set;
 final class LockRecordCodec {
     private LockRecordCodec() {}
 
-    /** Reads the record of a lock; throws IllegalArgumentException if its item is none. */
+    /** Reads the record of a lock; throws IllegalArgumentException if its item is malformed. */
     static LockRecord read(GecosBucket bucket, LockName name) {
         List<String> fields = bucket.items().get(name.value());
         if (fields == null) {

@@ -23,8 +23,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 
 /**
- * The store in a NIS domain. The revision of a lock is the version of its bucket at the write, so it rises also when
- * the lock was removed in between. A bucket has no room for a queue or for many holders, and NIS wakes nobody.
+ * The store in a NIS domain. The revision of a lock is the version of its bucket at the write, so it rises even if the
+ * lock was removed in between. A bucket has no room for a queue or for many holders, and NIS has no wake-ups.
  */
 final class NisBackend implements StoreBackend {
     private static final Capabilities CAPABILITIES =

@@ -84,7 +84,7 @@ final class NisSessions implements StoreSessions {
         updateRepeatably(session, buckets.deadline(), living -> Optional.of(living.without(Set.of(session))));
     }
 
-    /** Even a session that is absent is called dead only after a write, which proves that the map was up to date. */
+    /** Even a session that is absent is declared dead only after a write, which proves that the map was up to date. */
     @Override
     public Set<String> bury(Set<String> suspects) {
         Deadline deadline = buckets.deadline();
@@ -105,14 +105,19 @@ final class NisSessions implements StoreSessions {
         return false;
     }
 
-    /** Changes the bucket of a session, from which the expired are taken first. Returns whether it was written. */
+    /**
+     * Removes the expired sessions from a session's bucket, and applies a change. Returns whether it wrote the bucket.
+     */
     private boolean update(String session, Deadline deadline, Function<GecosBucket, Optional<GecosBucket>> change) {
         String account = NisAccounts.ofSession(session);
         return buckets.update(account, deadline, bucket -> change.apply(bucket.without(watch.expired(account, bucket))))
                 .written();
     }
 
-    /** The same for a change that may be made twice, so that an unknown outcome is a failure like any other. */
+    /**
+     * Like {@code update}, for an idempotent change, whose unknown outcome is therefore reported as an ordinary
+     * failure.
+     */
     private boolean updateRepeatably(
             String session, Deadline deadline, Function<GecosBucket, Optional<GecosBucket>> change) {
         try {

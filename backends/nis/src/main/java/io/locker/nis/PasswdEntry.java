@@ -4,7 +4,10 @@ import io.locker.nis.rpc.XdrWriter;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What Locker needs of a line of passwd(5). Its accounts have no home directory of their own, and no login shell. */
+/**
+ * The fields of a passwd(5) line that Locker needs. Its accounts have no home directory of their own, and no login
+ * shell.
+ */
 record PasswdEntry(String name, int uid, int gid, String gecos) {
     private static final String HOME = "/";
     private static final String SHELL = "/bin/false";
@@ -30,7 +33,7 @@ record PasswdEntry(String name, int uid, int gid, String gecos) {
         return String.join(":", name, passwordHash, Integer.toString(uid), Integer.toString(gid), gecos, HOME, SHELL);
     }
 
-    /** The arguments with which yppasswdd makes the account this entry. */
+    /** Returns the arguments that make yppasswdd change the account to this entry. */
     XdrWriter updateArguments(String oldPassword, String passwordHash) {
         return new XdrWriter()
                 .strings(oldPassword, name, passwordHash)

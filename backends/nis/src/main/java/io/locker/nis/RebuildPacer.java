@@ -5,9 +5,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides when a writer that waits for the map asks the master for another build. This class is thread-safe.
  *
- * <p>A client cannot tell a build that was put off from one that is slow, and each request starts a process that stays
- * on the master until it has had its turn. So a writer first waits for about as long as recent builds took, and then
- * twice as long each time. The slower the master becomes, the fewer requests it gets. Times are in nanoseconds.
+ * <p>A client cannot tell a build that was postponed from one that is slow, and each request starts a process that
+ * stays on the master until it has had its turn. So a writer first waits for about as long as recent builds took, and
+ * then twice as long each time. The slower the master becomes, the fewer requests it gets. Times are in nanoseconds.
  */
 final class RebuildPacer {
     private static final long SHORTEST_WAIT = TimeUnit.MILLISECONDS.toNanos(80);

@@ -10,8 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Measures on this process's monotonic clock how long the heartbeats of sessions stand still. It counts from when it
- * first saw a heartbeat, which is after its owner sent it; so the owner's lease is over before the watch says so.
+ * Measures on this process's monotonic clock how long each session's heartbeat has been unchanged. It counts from when
+ * it first saw the heartbeat, which is after the owner sent it. The owner's lease therefore ends before this class
+ * reports it as expired.
  */
 final class StalledHeartbeatDetector {
     private final TimeSource time;
@@ -33,7 +34,7 @@ final class StalledHeartbeatDetector {
         this.time = time;
     }
 
-    /** Takes note of a bucket that was just read, and returns its sessions that were silent for their time to live. */
+    /** Records a bucket that was just read, and returns its sessions that were silent for their time to live. */
     Set<String> expired(String account, GecosBucket bucket) {
         Map<Heartbeat, Long> before = firstSeenByAccount.getOrDefault(account, Map.of());
         Map<Heartbeat, Long> firstSeen = new HashMap<>();
@@ -47,7 +48,7 @@ final class StalledHeartbeatDetector {
                 expired.add(session);
             }
         });
-        // Of two threads one may overwrite what the other saw. That only starts a count again.
+        // One thread may overwrite another's observation, which only restarts a count.
         firstSeenByAccount.put(account, firstSeen);
         return expired;
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real NIS master whose map lags, that restarts, is full or is set up wrongly. */
+/** A real NIS master whose map lags, that restarts, is full or is misconfigured. */
 class NisFaultTest {
     private static final LockName NAME = new LockName("orders");
 
@@ -49,7 +49,7 @@ class NisFaultTest {
     }
 
     @Test
-    void aMapThatLagsLetsNoSecondWriterWin() throws Exception {
+    void aLaggingMapDoesNotLetASecondWriterWin() throws Exception {
         try (NisTestDomain domain = new NisTestDomain(folder)) {
             StoreBackend store = domain.store(PATIENT);
             domain.stopMapBuilds();
@@ -106,7 +106,7 @@ class NisFaultTest {
     }
 
     @Test
-    void aBuildThatWasLeftOutIsAskedForAgain() throws Exception {
+    void aSkippedMapBuildIsRequestedAgain() throws Exception {
         try (NisTestDomain domain = new NisTestDomain(folder)) {
             domain.shell("cd /var/yp/locker.test; mv Makefile real; echo 'passwd: ; mv real Makefile' >Makefile");
 
@@ -116,7 +116,7 @@ class NisFaultTest {
 
     @Test
     @Tag("slow")
-    void debiansOwnMakefileCarriesAFullAccount() throws Exception {
+    void debiansOwnMakefileHandlesAFullAccount() throws Exception {
         try (NisTestDomain domain = new NisTestDomain(folder)) {
             domain.shell("rm /var/yp/locker.test/Makefile");
             StoreBackend store = domain.store(PATIENT);
@@ -171,7 +171,7 @@ class NisFaultTest {
 
     @Test
     @Tag("slow")
-    void aMasterThatForbidsChfnIsToldWhatItLacks() throws Exception {
+    void aMasterThatForbidsChfnIsReportedWithTheRemedy() throws Exception {
         try (NisTestDomain domain = new NisTestDomain(
                 folder, usual -> new NisLaunchConfig(usual.sources(), "", usual.ypservPort(), usual.yppasswddPort()))) {
             StoreBackend store = domain.store(PATIENT.withRequestTimeout(Duration.ofSeconds(10)));
@@ -184,7 +184,7 @@ class NisFaultTest {
 
     @Test
     @Tag("slow")
-    void anAccountThatIsDamagedOrMissingIsNoFreeLock() throws Exception {
+    void aDamagedOrMissingAccountIsNotTreatedAsAFreeLock() throws Exception {
         try (NisTestDomain domain = new NisTestDomain(folder)) {
             StoreBackend store = domain.store(PATIENT);
             String edit = "sed -i '/^" + NisAccounts.ofLock(NAME) + ":/";
@@ -220,7 +220,7 @@ class NisFaultTest {
     }
 
     @Test
-    void aHeartbeatGivesUpASilentConnectionInItsOwnTime() throws Exception {
+    void aHeartbeatAbandonsASilentConnectionAtItsOwnTimeout() throws Exception {
         try (NisTestDomain domain = new NisTestDomain(folder);
                 FaultProxy proxy = new FaultProxy(domain.config.ypservPort())) {
             StoreBackend store = domain.store("&ypservPort=" + proxy.port(), PATIENT);

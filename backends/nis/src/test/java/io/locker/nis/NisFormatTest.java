@@ -19,13 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What clients of all versions have to agree on, and what is refused before any server is asked. */
+/** Tests the formats that clients of all versions must share, and the checks made before any server is contacted. */
 class NisFormatTest {
     @TempDir
     private Path folder;
 
     @Test
-    void anAccountIsWhatOpensslComputes() throws IOException {
+    void anAccountMatchesWhatOpensslComputes() throws IOException {
         Path secret = Files.writeString(folder.resolve("secret"), "x".repeat(32) + "\r\n");
 
         assertThat(NisAccounts.passwdLines(secret, 7, Instant.ofEpochSecond(1)))
@@ -41,7 +41,7 @@ class NisFormatTest {
     }
 
     @Test
-    void aRecordIsKeptBesideItsNeighbours() {
+    void writingARecordPreservesTheOthersInItsBucket() {
         LockName name = new LockName("a:b");
         LockRecord record = new LockRecord(7, 0, "one\n~$\\", List.of(new InboxEntry("8.0", "x;y")), 0);
         String gecos = "9;a~3ab,7,one~0a~7e$~5c,8.0,x~3by;z,3,other";
@@ -56,7 +56,7 @@ class NisFormatTest {
     }
 
     @Test
-    void aSessionExpiresWhenOneHeartbeatWasSeenForItsWholeTime() {
+    void aSessionExpiresIfItsHeartbeatIsUnchangedForALease() {
         VirtualTime time = new VirtualTime();
         StalledHeartbeatDetector watch = new StalledHeartbeatDetector(time);
         assertThat(watch.expired("s", GecosBucket.decode("2;a,1000000,1;b,1000000,2")))

@@ -71,7 +71,7 @@ class NisLockTest {
     }
 
     @Test
-    void ofTwoWhoTryAtOnceOneWins() throws Exception {
+    void oneOfTwoConcurrentAttemptsWins() throws Exception {
         for (int round = 0; round < 3; round++) {
             CompletableFuture<Optional<Hold>> other =
                     CompletableFuture.supplyAsync(() -> bob.lock("raced").tryAcquire());
@@ -105,7 +105,7 @@ class NisLockTest {
     }
 
     @Test
-    void aNameMayHaveWhatPasswdFilesForbid() {
+    void aNameMayContainCharactersThatPasswdFilesForbid() {
         String name = "odd:#;,~3a ü\ud83d\udd12\\";
         try (Hold hold = ann.lock(name).tryAcquire().orElseThrow()) {
             assertThat(bob.names("odd", "", 9)).containsExactly(hold.name());
@@ -123,7 +123,7 @@ class NisLockTest {
     }
 
     @Test
-    void whatNisCannotDoIsRefusedInASentence() {
+    void unsupportedFeaturesAreRefusedWithAClearMessage() {
         refused(() -> ann.lock("no").shared().tryAcquire(), "has only exclusive locks");
         refused(() -> ann.semaphore("no", 2).tryAcquire(1), "has only exclusive locks");
         refused(() -> ann.election("no"), "has only exclusive locks");
@@ -149,7 +149,7 @@ class NisLockTest {
     }
 
     @Test
-    void anotherSecretIsRefusedAtTheStart(@TempDir Path folder) throws IOException {
+    void aWrongSecretIsRefusedAtStartUp(@TempDir Path folder) throws IOException {
         Path other = Files.writeString(folder.resolve("other"), "x".repeat(32));
 
         refused(() -> Locker.open(domain.server.url() + "?secretFile=" + other, PATIENT), "another secret");
@@ -162,7 +162,7 @@ class NisLockTest {
     }
 
     @Test
-    void withFixedPortsNobodyAsksRpcbind() {
+    void withFixedPortsRpcbindIsNotUsed() {
         String address = domain.address().replace(":" + domain.server.port(), ":" + TestServers.freePort())
                 + "&ypservPort=" + domain.config.ypservPort() + "&yppasswddPort=" + domain.config.yppasswddPort();
         try (Locker locker = Locker.open(address, PATIENT)) {

@@ -64,11 +64,11 @@ class NisProcessesTest {
                 .toList();
         List<LockTakerProcess.Line> answers =
                 attempts.stream().map(CompletableFuture::join).toList();
-        List<String> words =
+        List<String> args =
                 answers.stream().map(line -> line.text().split(" ", 2)[0]).toList();
-        assertThat(words).as("%s", answers).containsExactlyInAnyOrder("held", "taken", "taken", "taken");
-        takers.get(words.indexOf("held")).ask("release orders", "released");
-        return answers.get(words.indexOf("held")).token();
+        assertThat(args).as("%s", answers).containsExactlyInAnyOrder("held", "taken", "taken", "taken");
+        takers.get(args.indexOf("held")).ask("release orders", "released");
+        return answers.get(args.indexOf("held")).token();
     }
 
     @Test

@@ -24,7 +24,7 @@ import java.util.function.UnaryOperator;
 
 /** A real NIS master with Locker's accounts, for one test, and the clients that the test opens. */
 final class NisTestDomain implements AutoCloseable {
-    /** Times that do not run out by accident. */
+    /** Options with timeouts that are too long to expire by accident. */
     static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofMinutes(10)).withRequestTimeout(Duration.ofMinutes(1));
 

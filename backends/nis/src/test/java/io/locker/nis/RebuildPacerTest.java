@@ -23,7 +23,7 @@ class RebuildPacerTest {
         return requests;
     }
 
-    /** Returns when a writer asks for a build, if its own was put off and the next one takes the given time. */
+    /** Returns when a writer asks for a build, if its own was postponed and the next one takes the given time. */
     private long firstRequestMillis(long buildMillis) {
         RebuildPacer.Wait wait = pacer.begin();
         long waited = 0;

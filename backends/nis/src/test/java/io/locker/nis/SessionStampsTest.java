@@ -22,7 +22,7 @@ class SessionStampsTest {
     }
 
     @Test
-    void anotherMachineCountsFromItsOwnFirstVisit() {
+    void anotherMachineCountsFromWhenItFirstSawTheSession() {
         GecosBucket visited = SessionStamps.sweep(STAMPED, new Uptime("machine02", 9_000));
 
         assertThat(visited.items()).containsKey("a");
@@ -38,7 +38,7 @@ class SessionStampsTest {
     }
 
     @Test
-    void theNewestStampsMakeRoomForSessions() {
+    void theNewestStampsAreDroppedToMakeRoomForSessions() {
         GecosBucket crowded = STAMPED;
         for (int i = 2; crowded.bytes() <= GecosBucket.CAPACITY; i++) {
             crowded = SessionStamps.stamp(crowded, new Heartbeat("s" + i, 30_000_000, i), here(100));

@@ -4,7 +4,7 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The time of the machine, in which a test can skip ahead. Timers that are set already keep their moment. */
+/** The system clock, with which a test can skip ahead. Timers that are already set keep their real deadlines. */
 final class SkippingTime implements TimeSource {
     private final AtomicLong skipped = new AtomicLong();
 

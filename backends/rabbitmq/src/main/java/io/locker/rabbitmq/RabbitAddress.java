@@ -12,13 +12,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the stream is, and how to get there.
+ * A parsed {@code rabbitmq:} address.
  *
  * @param nodes the nodes of the cluster, tried in this order
- * @param login as whom to come
+ * @param login the credentials
  * @param vhost the virtual host
  * @param stream the name of the stream
- * @param maxBytes how much a stream that is made here keeps
+ * @param maxBytes the retention limit for a stream that this client creates
  * @param tls the files for TLS; null without TLS
  */
 record RabbitAddress(
@@ -28,7 +28,7 @@ record RabbitAddress(
         String stream,
         long maxBytes,
         @Nullable TlsOptions tls) {
-    /** The least that a stream keeps: more than a snapshot of usual size and what comes until the next one. */
+    /** The minimum retention of a stream: more than a typical snapshot plus the entries until the next one. */
     static final long LEAST_BYTES = 100_000_000L;
 
     private static final long USUAL_BYTES = 500_000_000L;
@@ -82,7 +82,7 @@ record RabbitAddress(
         return Long.parseLong(text);
     }
 
-    /** The stream as it may be named to anybody. */
+    /** Returns a description of the stream that is safe to print. */
     String shown() {
         return "stream=" + stream + " vhost=" + vhost;
     }

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A log in a stream of RabbitMQ. The index of an entry is its offset in the stream plus one, so indexes have gaps where
- * the stream has messages that are no entries.
+ * the stream has messages that are not entries.
  *
- * <p>A connection that was lost is not repaired: what was under way fails, followers are told, and the next call makes
- * a new one, though not more often than the pauses between vain attempts allow.
+ * <p>A lost connection is not recovered: pending requests fail, followers are notified, and the next call opens a new
+ * connection, subject to a back-off after failed attempts.
  */
 final class RabbitBackend implements LogBackend {
     /** Short, because it also delays heartbeats. The client has a longer back-off of its own. */
@@ -53,7 +53,7 @@ final class RabbitBackend implements LogBackend {
         timeout = requestTimeout.toNanos();
     }
 
-    /** Opens it, with a first connection. */
+    /** Opens the backend and its first connection. */
     static RabbitBackend open(RabbitAddress location, Duration requestTimeout, TimeSource time) {
         RabbitBackend backend = new RabbitBackend(location, requestTimeout, time);
         try {

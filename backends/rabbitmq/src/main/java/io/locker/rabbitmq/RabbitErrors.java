@@ -14,14 +14,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Says in Locker's words what RabbitMQ or its client said. */
+/** Translates the failures of RabbitMQ and its client into Locker's exceptions. */
 final class RabbitErrors {
     /** A limit of a user, a virtual host or a node has the code of a wrong virtual host; only the text differs. */
     private static final Pattern LIMIT_REACHED = Pattern.compile("connection limit \\(|number of channels opened");
 
     private RabbitErrors() {}
 
-    /** No connection could be made, or what is done first on one failed. */
+    /** Returns the exception for a failure to connect, or to set up a new connection. */
     static LockException unreachable(Throwable failure, RabbitAddress location) {
         String where = " nodes=" + location.nodes();
         if (failure instanceof OutcomeUnknownException) {
@@ -34,7 +34,7 @@ final class RabbitErrors {
                 || failure instanceof PossibleAuthenticationFailureException) {
             String message = "Authentication with RabbitMQ failed; check the user name and password. user="
                     + location.login().user() + where;
-            // A server that is being stopped hangs up in the same place, without a word.
+            // A server that is shutting down closes the connection at the same step, without giving a reason.
             return failure instanceof AuthenticationFailureException
                     ? BackendUnavailableException.lasting(message, failure)
                     : new BackendUnavailableException(message, failure);
@@ -58,7 +58,7 @@ final class RabbitErrors {
                         "RabbitMQ cannot be reached." + where + " why=\"" + why(failure) + '"', failure);
     }
 
-    /** A permission is missing; null if that is not what happened. */
+    /** Returns the exception for a missing permission; null if the failure has another cause. */
     static @Nullable LockException refused(Throwable failure, RabbitAddress location) {
         if (codeOf(failure) != AMQP.ACCESS_REFUSED) {
             return null;
@@ -69,20 +69,20 @@ final class RabbitErrors {
                 failure);
     }
 
-    /** The connection or a channel ended; nothing was sent. */
+    /** Returns the exception for a connection or channel that closed before anything was sent. */
     static BackendUnavailableException ended(Throwable failure) {
         return new BackendUnavailableException(
                 "The connection to RabbitMQ was lost. why=\"" + why(failure) + '"', failure);
     }
 
-    /** The connection or a channel ended while a message was under way. */
+    /** Returns the exception for a connection or channel that closed while a message was in flight. */
     static OutcomeUnknownException lost(Throwable failure) {
         return new OutcomeUnknownException(
                 "The connection to RabbitMQ was lost before the response arrived. why=\"" + why(failure) + '"',
                 failure);
     }
 
-    /** The number with which RabbitMQ ended a channel or connection; 0 if it did not. */
+    /** Returns the reply code with which RabbitMQ closed a channel or connection; 0 if it did not. */
     static int codeOf(@Nullable Throwable failure) {
         Method reason = reasonOf(failure);
         if (reason instanceof AMQP.Channel.Close close) {
@@ -100,7 +100,7 @@ final class RabbitErrors {
         return null;
     }
 
-    /** What RabbitMQ said, or the innermost failure in words. */
+    /** Returns RabbitMQ's reply text, or else a description of the innermost cause. */
     static String why(Throwable failure) {
         Method reason = reasonOf(failure);
         if (reason instanceof AMQP.Channel.Close close) {

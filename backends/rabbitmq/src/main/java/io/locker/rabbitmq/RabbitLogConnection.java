@@ -33,12 +33,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to RabbitMQ, from its beginning to its end; it is never repaired.
+ * One connection to RabbitMQ, which is never recovered after a failure.
  *
- * <p>RabbitMQ confirms a message without saying where in the stream it came to lie. So each client reads what it has
- * written, and knows a place when the message comes back; a consumer is given only what a majority of the stream's
- * replicas has, which is what a confirm says too. Whoever follows the log up to its end sees it anyway; while nobody
- * does, there is one more reading, of the tail.
+ * <p>RabbitMQ confirms a message without reporting its offset. Each client therefore reads back its own messages to
+ * learn their offsets. A consumer receives only what a majority of the stream's replicas has, which is the same
+ * guarantee as a confirm. A subscription that has reached the end of the log sees those messages anyway; while there is
+ * none, a separate reader follows the tail.
  */
 final class RabbitLogConnection {
     private final RabbitConnector network;
@@ -55,7 +55,7 @@ final class RabbitLogConnection {
     private final Set<RabbitStreamReader> readings = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable LockException> dead = new AtomicReference<>();
     private final ReentrantLock sending = new ReentrantLock();
-    private final ReentrantLock tailGuard = new ReentrantLock();
+    private final ReentrantLock tailMutex = new ReentrantLock();
     private final Set<RabbitSubscription> live = new HashSet<>();
     private @Nullable RabbitStreamReader tail;
     private volatile @Nullable String blocked;
@@ -79,10 +79,10 @@ final class RabbitLogConnection {
     }
 
     /**
-     * Connects, sees to it that there is a stream, and finds out which log it is. Tries the nodes in turn: one may take
-     * the connection and yet have no replica of the stream to read from.
+     * Connects, makes sure that the stream exists, and determines which log it holds. Tries the nodes in turn, because
+     * a node may accept the connection but have no replica of the stream to read from.
      *
-     * @param above if a log is to be made, it says that it was made after this time
+     * @param above a new log gets a creation time later than this
      */
     static RabbitLogConnection open(RabbitConnector network, long above, long deadline) {
         HostRotation.Round<HostPort, BackendUnavailableException> round =
@@ -132,12 +132,12 @@ final class RabbitLogConnection {
         return time;
     }
 
-    /** When the log was made, in microseconds. */
+    /** Returns the creation time of the log, in microseconds. */
     long logCreatedAt() {
         return logCreatedAt;
     }
 
-    /** How much the stream keeps. */
+    /** Returns the stream's retention limit in bytes. */
     long maxBytes() {
         return maxBytes;
     }
@@ -147,12 +147,12 @@ final class RabbitLogConnection {
         return highest.get();
     }
 
-    /** The connection knows its end before everybody has been told of it. */
+    /** Also asks the connection itself, which knows that it is closed before its listeners are notified. */
     boolean isAlive() {
         return dead.get() == null && connection.isOpen();
     }
 
-    /** Does something on a thread that may block. */
+    /** Runs a task on a thread that may block. */
     void later(Runnable task) {
         network.threads().execute(task);
     }
@@ -166,7 +166,7 @@ final class RabbitLogConnection {
         return channel;
     }
 
-    // What ends it.
+    // Closing.
 
     /** Ends this connection if deliveries or confirms have stopped. An alarm would block a new connection too. */
     void failIfSilent(long silence) {
@@ -182,7 +182,7 @@ final class RabbitLogConnection {
         }
     }
 
-    /** Ends everything: what is under way, readings, and the connection. Only the first time counts. */
+    /** Ends the pending requests, the readers and the connection. Only the first call has an effect. */
     void fail(BackendUnavailableException why) {
         end(why, new OutcomeUnknownException(String.valueOf(why.getMessage()), why));
     }
@@ -204,13 +204,13 @@ final class RabbitLogConnection {
         if (refused == null) {
             fail(RabbitErrors.ended(signal));
         } else {
-            // Of several messages under way, some may have come before the one that was refused.
+            // If several messages are in flight, some may have been accepted before the refused one.
             LockException unknown = new OutcomeUnknownException(String.valueOf(refused.getMessage()), signal);
             end(refused, pending.size() == 1 ? refused : unknown);
         }
     }
 
-    /** Says goodbye, and waits a moment for the answer. */
+    /** Closes the connection gracefully, and waits briefly for the broker's response. */
     void close() {
         fail(new BackendUnavailableException("The RabbitMQ client is closed.", null));
         connection.abort(1_000);
@@ -237,14 +237,14 @@ final class RabbitLogConnection {
         return await(number, publish(number, message, deadline), deadline);
     }
 
-    /** Says that the log was made at some time, which counts if nobody said it before. Does not wait for it. */
+    /** Publishes the log's creation time, which counts only if it is the first. Does not wait for the result. */
     void make(long madeAt, long deadline) {
         long number = numbers.incrementAndGet();
         CompletableFuture<Long> unused =
                 publish(number, RabbitMessage.write(Kind.MADE, madeAt, writer + ' ' + number, ""), deadline);
     }
 
-    /** Appends the parts of a snapshot, and returns when all are there. Each part gets a whole request timeout. */
+    /** Appends the parts of a snapshot, and returns when all are stored. Each part gets a whole request timeout. */
     void appendParts(long index, List<String> parts) {
         long first = numbers.getAndAdd(parts.size()) + 1;
         List<CompletableFuture<Long>> answers = new ArrayList<>();
@@ -292,7 +292,7 @@ final class RabbitLogConnection {
                 awaitsConfirmSince = time.nanos();
             }
             numbersByTag.put(publishing.getNextPublishSeqNo(), number);
-            // To a queue of that name, or back: a stream that was deleted does not swallow messages.
+            // Mandatory, so that a message to a deleted stream is returned instead of silently dropped.
             publishing.basicPublish("", location().stream(), true, MessageProperties.MINIMAL_PERSISTENT_BASIC, message);
         } catch (IOException | ShutdownSignalException e) {
             throw RabbitErrors.lost(e);
@@ -357,7 +357,7 @@ final class RabbitLogConnection {
 
     // Reading.
 
-    /** Looks at what any reading of this connection has been given, before it is taken. */
+    /** Observes each message that any reader of this connection receives, before the message is consumed. */
     void seen(long offset, @Nullable RabbitMessage message) {
         wire.socket().recordProgress();
         highest.accumulateAndGet(offset, Math::max);
@@ -369,9 +369,9 @@ final class RabbitLogConnection {
         }
     }
 
-    /** Sees to it that somebody reads what will come. */
+    /** Makes sure that some reader follows new messages. */
     private void watchTail(long deadline) {
-        if (!time.take(deadline, tailGuard)) {
+        if (!time.take(deadline, tailMutex)) {
             throw new BackendUnavailableException(
                     "RabbitMQ did not respond in time. " + location().shown(), null);
         }
@@ -383,14 +383,14 @@ final class RabbitLogConnection {
             LockException refused = RabbitErrors.refused(e, location());
             throw refused == null ? RabbitErrors.ended(e) : refused;
         } finally {
-            tailGuard.unlock();
+            tailMutex.unlock();
         }
     }
 
-    /** This one has come to the end of the log, and sees all that comes from now on. */
+    /** Registers a subscription that has reached the end of the log, and sees all new messages. */
     void addLive(RabbitSubscription follow) {
         RabbitStreamReader over;
-        tailGuard.lock();
+        tailMutex.lock();
         try {
             if (follow.isStopped()) {
                 return;
@@ -399,16 +399,16 @@ final class RabbitLogConnection {
             over = tail;
             tail = null;
         } finally {
-            tailGuard.unlock();
+            tailMutex.unlock();
         }
         if (over != null) {
             over.close();
         }
     }
 
-    /** This one sees nothing more. */
+    /** Removes a subscription that no longer receives messages. */
     void removeLive(RabbitSubscription follow) {
-        tailGuard.lock();
+        tailMutex.lock();
         try {
             if (live.remove(follow) && live.isEmpty() && tail == null) {
                 LockException why = new OutcomeUnknownException(
@@ -416,7 +416,7 @@ final class RabbitLogConnection {
                 List.copyOf(pending.keySet()).forEach(number -> answer(number, why));
             }
         } finally {
-            tailGuard.unlock();
+            tailMutex.unlock();
         }
     }
 
@@ -430,7 +430,7 @@ final class RabbitLogConnection {
         }
     }
 
-    /** Takes the next message of a reading. */
+    /** Takes the next message from a reader. */
     static Arrival take(RabbitStreamReader reading, RabbitLogConnection link, long deadline) {
         boolean interrupted = false;
         try {

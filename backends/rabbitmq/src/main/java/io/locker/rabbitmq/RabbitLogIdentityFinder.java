@@ -8,10 +8,11 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Finds out when the log in the stream was made, which tells it from another one in a stream of the same name.
+ * Determines the creation time of the log in a stream, which distinguishes it from a log in another stream of the same
+ * name.
  *
- * <p>The first message that says it counts, so of several that find the stream empty all agree. When that message is
- * forgotten, every entry and every part of a snapshot still says it.
+ * <p>The first message that states a time is authoritative, so clients that all find the stream empty still agree.
+ * After that message has been dropped, every entry and every snapshot part still carries the time.
  */
 final class RabbitLogIdentityFinder {
     private final RabbitLogConnection link;
@@ -24,7 +25,7 @@ final class RabbitLogIdentityFinder {
         this.deadline = deadline;
     }
 
-    /** Finds it out, and makes the log if there is none. */
+    /** Returns the creation time, and creates the log if there is none. */
     long find() throws IOException {
         long end = link.append(Kind.PROBE, "", deadline);
         try (RabbitStreamReader reading = RabbitStreamReader.from(link, "first", link::seen)) {

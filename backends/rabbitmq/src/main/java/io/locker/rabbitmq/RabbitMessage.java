@@ -5,12 +5,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message of the stream: a line that says what it is, and a text.
+ * One message of the stream: a header line, and a text.
  *
- * <p>The line is {@code locker-stream 1 KIND MADE WRITER NUMBER}; a part of a snapshot goes on with the snapshot's
- * index, the number of this part from 0, and how many parts there are. MADE says to which log the message belongs: one
- * that says something else than the stream's first {@code made} was on its way when the stream was deleted, and counts
- * for nothing. WRITER and NUMBER are never used twice, so whoever wrote it recognizes it.
+ * <p>The header is {@code locker-stream 1 KIND MADE WRITER NUMBER}. A snapshot part adds the snapshot's index, the
+ * zero-based number of the part, and the number of parts. MADE identifies the log: a message whose value differs from
+ * the stream's first {@code made} was in flight when the stream was deleted, and is ignored. The pair of WRITER and
+ * NUMBER is unique, so that a writer recognizes its own message.
  */
 final class RabbitMessage {
     private static final String MAGIC = "locker-stream ";
@@ -20,13 +20,13 @@ final class RabbitMessage {
     private static final int FIELDS = 6;
     private static final int PART_FIELDS = 9;
 
-    /** What a message is. */
+    /** The kinds of message. */
     enum Kind {
-        /** Says when the log was made. The first one counts. */
+        /** States the creation time of the log. Only the first one counts. */
         MADE,
-        /** Says nothing, but where it came to lie. */
+        /** An empty message, which is sent only to learn its offset. */
         PROBE,
-        /** Something that was appended. */
+        /** An entry of the log. */
         ENTRY,
         /** A part of a snapshot. */
         PART,
@@ -35,11 +35,11 @@ final class RabbitMessage {
     }
 
     /**
-     * Which part of which snapshot.
+     * Identifies a part of a snapshot.
      *
-     * @param index what the whole snapshot amounts to: the entries up to this one
-     * @param number which part, from 0
-     * @param of how many parts there are
+     * @param index the index of the last entry that the snapshot covers
+     * @param number the zero-based number of the part
+     * @param of the number of parts
      */
     record SnapshotPart(long index, int number, int of) {}
 
@@ -75,7 +75,7 @@ final class RabbitMessage {
         return write(Kind.PART, made, name + ' ' + part.index + ' ' + part.number + ' ' + part.of, text);
     }
 
-    /** Reads a message; null if it is none of Locker's. */
+    /** Parses a message; returns null if Locker did not write it. */
     static @Nullable RabbitMessage read(byte[] body) {
         int end = 0;
         while (end < body.length && end < LONGEST_HEAD && body[end] != '\n') {
@@ -110,7 +110,7 @@ final class RabbitMessage {
         return kind;
     }
 
-    /** To which log it belongs: when that was made, in microseconds; 0 if the writer did not know yet. */
+    /** Returns the creation time of the message's log, in microseconds; 0 if the writer did not know it yet. */
     long made() {
         return made;
     }
@@ -123,13 +123,13 @@ final class RabbitMessage {
         return number;
     }
 
-    /** Which part of a snapshot it is; null if it is none. */
+    /** Returns the snapshot part that this message holds; null if it holds none. */
     @Nullable
     SnapshotPart part() {
         return part;
     }
 
-    /** The text; of a message that a later version wrote, all of it. */
+    /** Returns the text; for a message of a later version, the whole message. */
     String text() {
         return new String(body, textAt, body.length - textAt, StandardCharsets.UTF_8);
     }

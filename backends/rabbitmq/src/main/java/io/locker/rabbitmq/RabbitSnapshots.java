@@ -14,29 +14,32 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshots in the stream itself: cut into parts when they are kept, looked for from the end backwards.
+ * Snapshots stored in the stream itself. They are split into parts when saved, and found by searching backwards from
+ * the end.
  *
- * <p>An instance is one search. If its time runs out, it can go on where it stopped. A search that began anew each time
- * would never end on a slow link. For one thread at a time.
+ * <p>An instance is one search, which can resume after a timeout. A search that restarted each time would never finish
+ * on a slow link. Not thread-safe.
  */
 final class RabbitSnapshots {
-    /** So many characters have a part at most. */
+    /** The maximum number of characters in a part. */
     private static final int PART = 100_000;
 
-    /** Messages may be long; the second look reaches further back than usually lies between two snapshots. */
-    private static final long FIRST_LOOK = 2_000;
+    /**
+     * Small, because messages may be long. The second scan reaches back further than the usual gap between snapshots.
+     */
+    private static final long FIRST_SCAN_LENGTH = 2_000;
 
     private static final int MORE = 6;
 
     private final RabbitLogConnection link;
     private final Map<String, List<String>> incomplete = new HashMap<>();
     private @Nullable Snapshot newest;
-    private long reach = FIRST_LOOK;
+    private long reach = FIRST_SCAN_LENGTH;
 
     /** The offset of the oldest message when the search began. */
     private long first;
 
-    /** The offsets at which the present look began and goes on; below 0 before the first look. */
+    /** The offsets at which the current scan began and continues; negative before the first scan. */
     private long begin = -1;
 
     private long next = -1;
@@ -45,12 +48,12 @@ final class RabbitSnapshots {
         this.link = link;
     }
 
-    /** Whether this search has begun on that connection, and has not come to an end. */
+    /** Returns whether this search began on the given connection, and is unfinished. */
     boolean goesOnAt(RabbitLogConnection present) {
         return link == present && begin >= 0;
     }
 
-    /** Cuts a text into parts, none of which ends between the two halves of a character. */
+    /** Splits a text into parts, without splitting a surrogate pair. */
     static List<String> parts(String text) {
         List<String> parts = new ArrayList<>();
         int at = 0;
@@ -66,19 +69,19 @@ final class RabbitSnapshots {
     }
 
     /**
-     * Finds the newest snapshot of whose entries the stream has all.
+     * Finds the newest snapshot for which the stream still has all later entries.
      *
-     * @param end the offset of a message; what lies behind it is left out
+     * @param end the offset of the last message to consider
      */
     Optional<Snapshot> newest(long end, long deadline) throws IOException {
         if (begin < 0) {
             first = link.first();
-            beginLook(end);
+            beginScan(end);
         }
         readUpTo(end, deadline);
         while (newest == null && begin > first) {
             reach *= MORE;
-            beginLook(end);
+            beginScan(end);
             readUpTo(end, deadline);
         }
         Snapshot found = newest;
@@ -97,14 +100,14 @@ final class RabbitSnapshots {
         return Optional.empty();
     }
 
-    /** Each look reads to the end: the parts of one snapshot may lie on both sides of where the last one began. */
-    private void beginLook(long end) {
+    /** Starts a scan. Each reads to the end, because a snapshot's parts may span the start of the previous scan. */
+    private void beginScan(long end) {
         begin = Math.max(first, end + 1 - reach);
         next = begin;
         incomplete.clear();
     }
 
-    /** Reads up to an offset, which is included, and puts snapshots together. */
+    /** Reads up to and including an offset, and assembles the snapshots. */
     private void readUpTo(long end, long deadline) throws IOException {
         try (RabbitStreamReader reading = RabbitStreamReader.from(link, next, link::seen)) {
             while (next <= end) {
@@ -136,7 +139,7 @@ final class RabbitSnapshots {
         }
     }
 
-    /** Says whether the entry at which a snapshot was taken is still there; then all behind it are too. */
+    /** Returns whether the entry at which a snapshot was taken still exists; if so, all later ones do too. */
     private boolean hasEntry(long index, long deadline) throws IOException {
         try (RabbitStreamReader reading = RabbitStreamReader.from(link, index - 1, link::seen)) {
             return RabbitLogConnection.take(reading, link, deadline).offset() == index - 1;

@@ -16,10 +16,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One way through the stream, from one place on: a consumer with a channel of its own.
+ * Reads the stream from a given position, through a consumer with its own channel.
  *
- * <p>What arrives is shown to the listener at once, on a thread of RabbitMQ's client, and waits to be taken. How much
- * may wait is bounded, because RabbitMQ sends no more until what was taken is acknowledged.
+ * <p>Each message is passed to the listener immediately, on a thread of RabbitMQ's client, and is then queued. The
+ * queue is bounded, because RabbitMQ stops sending until consumed messages are acknowledged.
  */
 final class RabbitStreamReader implements AutoCloseable {
     private static final int PREFETCH = 200;
@@ -28,17 +28,17 @@ final class RabbitStreamReader implements AutoCloseable {
     /** RabbitMQ ends a channel that leaves something unacknowledged for half an hour. */
     private static final long ACKNOWLEDGE_AFTER = TimeUnit.MINUTES.toNanos(1);
 
-    /** Sees what arrives before it is taken; does not block. */
+    /** A listener that sees each message before it is consumed. Must not block. */
     interface ArrivalListener {
         void arrived(long offset, @Nullable RabbitMessage message);
     }
 
     /**
-     * A message.
+     * A received message.
      *
-     * @param offset its place in the stream, from 0
-     * @param message what it says; null if it is none of Locker's
-     * @param tag how to acknowledge it; below 0 for the end
+     * @param offset its zero-based offset in the stream
+     * @param message its content; null if Locker did not write it
+     * @param tag its delivery tag; negative for the end marker
      */
     record Arrival(long offset, @Nullable RabbitMessage message, long tag) {}
 
@@ -63,18 +63,18 @@ final class RabbitStreamReader implements AutoCloseable {
         acknowledged = link.time().nanos();
     }
 
-    /** Reads what will come from now on, and shows it to the listener only. When this returns, nothing is missed. */
+    /** Passes all new messages to the listener only, without queuing them. Once this returns, none is missed. */
     static RabbitStreamReader ofTail(RabbitLogConnection link, ArrivalListener listener) throws IOException {
         RabbitStreamReader reading = open(link, "next", listener, false);
-        // The reading has begun when another answer comes on the same channel.
+        // A response to another request on the same channel proves that the consumer has started.
         reading.channel.basicQos(PREFETCH);
         return reading;
     }
 
     /**
-     * Reads from a place on.
+     * Starts reading at a position.
      *
-     * @param from an offset, or "first" for whatever is there
+     * @param from an offset, or "first" for the oldest retained message
      */
     static RabbitStreamReader from(RabbitLogConnection link, Object from, ArrivalListener listener) throws IOException {
         return open(link, from, listener, true);
@@ -130,7 +130,7 @@ final class RabbitStreamReader implements AutoCloseable {
         }
     }
 
-    /** Whoever takes or waits is told that nothing will come any more. */
+    /** Tells current and future callers that no more messages will arrive. */
     void end(BackendUnavailableException why) {
         if (end.compareAndSet(null, why)) {
             arrivals.add(END);
@@ -143,7 +143,7 @@ final class RabbitStreamReader implements AutoCloseable {
      *
      * @param nanos how long to wait for it
      * @return null if there is none by then
-     * @throws BackendUnavailableException if there will be none any more
+     * @throws BackendUnavailableException if the reader has ended
      */
     @Nullable
     Arrival next(long nanos) throws InterruptedException {
@@ -180,15 +180,15 @@ final class RabbitStreamReader implements AutoCloseable {
         try {
             channel.basicAck(tag, true);
         } catch (IOException | AlreadyClosedException e) {
-            // What ended the channel tells the reading too.
+            // The failure that closed the channel also ends this reader.
         }
     }
 
-    /** Ends it. */
+    /** Closes the reader. */
     @Override
     public void close() {
         end(new BackendUnavailableException("The consumer was closed.", null));
-        // Closing a channel twice gives its number away too early, and the next channel of that number is mixed up.
+        // Closing a channel twice frees its number too early, which corrupts the next channel with that number.
         if (!closed.compareAndSet(false, true)) {
             return;
         }
@@ -196,7 +196,7 @@ final class RabbitStreamReader implements AutoCloseable {
             try {
                 channel.abort();
             } catch (IOException | AlreadyClosedException e) {
-                // It is closed.
+                // The channel is already closed.
             }
         });
     }

@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the stream, or sees whether the one that is there is safe to use.
+ * Creates the stream, or checks that the existing one is safe to use.
  *
- * <p>The arguments of a queue cannot be asked for. But RabbitMQ refuses to make it anew with other ones, and says which
- * is another and what it is; so they are found out one after the other.
+ * <p>AMQP cannot query the arguments of a queue. But RabbitMQ refuses to redeclare a queue with different arguments,
+ * and its error names one that differs and its actual value. The arguments are therefore discovered one at a time.
  */
 final class RabbitStreamSetup {
     private static final String TYPE = "x-queue-type";
@@ -26,12 +26,12 @@ final class RabbitStreamSetup {
     private static final Pattern INEQUIVALENT =
             Pattern.compile("inequivalent arg '([^']*)' .*but current is (?:the value )?(none|'([^']*)')");
 
-    /** What a stream without the argument has. */
+    /** The segment size of a stream that does not set one. */
     private static final long USUAL_SEGMENT = 500_000_000L;
 
     private static final int SEGMENTS = 20;
 
-    /** RabbitMQ refuses a greater one. */
+    /** The largest segment size that RabbitMQ accepts. */
     private static final long GREATEST_SEGMENT = 3_000_000_000L;
 
     private final Connection connection;
@@ -47,16 +47,16 @@ final class RabbitStreamSetup {
     }
 
     /**
-     * Sees to it that there is a stream.
+     * Makes sure that the stream exists.
      *
-     * @return how many bytes it keeps; far too many if there is no bound, or none that could be seen
+     * @return its retention limit in bytes; a very large number if it has no limit, or the limit is unknown
      */
     static long declare(Connection connection, RabbitAddress location) throws IOException {
         return new RabbitStreamSetup(connection, location).declare();
     }
 
     private long declare() throws IOException {
-        // Each argument is another one at most once.
+        // Each attempt discovers one differing argument, so a few attempts suffice.
         for (int tries = 0; tries < 10; tries++) {
             Channel channel = connection.createChannel();
             if (channel == null) {
@@ -70,7 +70,7 @@ final class RabbitStreamSetup {
                 switch (RabbitErrors.codeOf(e)) {
                     case AMQP.PRECONDITION_FAILED -> adopt(RabbitErrors.why(e), e);
                     case AMQP.ACCESS_REFUSED -> {
-                        look(e);
+                        requireExisting(e);
                         return Long.MAX_VALUE;
                     }
                     case AMQP.RESOURCE_LOCKED -> throw unsafe("exclusive", "true", e);
@@ -81,8 +81,8 @@ final class RabbitStreamSetup {
         throw new BackendUnavailableException("The stream could not be inspected. " + location.shown(), null);
     }
 
-    /** Who may not make the stream uses it as it is. */
-    private void look(IOException refused) throws IOException {
+    /** Checks that the stream exists. A user who may not declare it uses it as it is. */
+    private void requireExisting(IOException refused) throws IOException {
         try {
             Channel channel = connection.createChannel();
             channel.queueDeclarePassive(location.stream());
@@ -98,7 +98,7 @@ final class RabbitStreamSetup {
         }
     }
 
-    /** Takes over what the queue has, or refuses it. */
+    /** Adopts the queue's actual value of an argument, or refuses the queue if that is unsafe. */
     private void adopt(String said, IOException cause) {
         Matcher matcher = INEQUIVALENT.matcher(said);
         if (!matcher.find()) {
@@ -136,7 +136,7 @@ final class RabbitStreamSetup {
         if (most < RabbitAddress.LEAST_BYTES) {
             throw unsafe(MAX_BYTES, most.toString(), null);
         }
-        // Whole segments are forgotten, but never the last one: that must not be all there is.
+        // RabbitMQ drops whole segments and keeps the last one, which must not be all that the stream retains.
         long segment = arguments.get(SEGMENT) instanceof Long bytes ? bytes : USUAL_SEGMENT;
         if (segment > most / 2) {
             throw unsafe(SEGMENT, Long.toString(segment), null);

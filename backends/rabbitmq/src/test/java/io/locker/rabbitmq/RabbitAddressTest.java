@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an address says. */
+/** Tests the parsing of addresses. */
 final class RabbitAddressTest {
 
     private static RabbitAddress of(String address) {
@@ -57,7 +57,7 @@ final class RabbitAddressTest {
     }
 
     @Test
-    void anEscapeThatIsNoneIsToldInASentenceThatShowsNothingOfIt() {
+    void anInvalidEscapeIsReportedWithoutQuotingIt() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> of("rabbitmq://user:%zz@broker"))
                 .withMessage("A percent sign in an address must precede two hexadecimal digits; write %25 for"
@@ -89,7 +89,7 @@ final class RabbitAddressTest {
                 "rabbitmq://user:secret@broker?maxBytes=1000",
                 "rabbitmq://user:secret@broker?maxBytes=much"
             })
-    void anAddressThatMakesNoSenseIsRefusedWithoutItsPassword(String address) {
+    void anInvalidAddressIsRefusedWithoutItsPassword(String address) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> of(address))
                 .satisfies(e -> assertThat(e.getMessage()).doesNotContain("secret"));

@@ -40,11 +40,11 @@ final class RabbitClusterTest {
 
     @Test
     @Timeout(300)
-    void whatWasGrantedSurvivesTheEndOfTheLeader(TestReporter reporter) throws Exception {
+    void grantsSurviveTheLossOfTheLeader(TestReporter reporter) throws Exception {
         try (Locker alice = Locker.open(cluster.from(0));
                 Locker bob = Locker.open(cluster.from(1));
                 LogBackend log = RabbitTestStream.open(cluster.from(2), Duration.ofSeconds(10))) {
-            // The leader of a stream is at the node at which it was made: the first.
+            // A stream's leader is on the node that created it, which is the first.
             Hold hold = alice.lock("orders/42").acquire(within(Await.SOON).lease(LEASE));
             RecordingLogFollower before = new RecordingLogFollower();
             log.follow(1, before);
@@ -61,7 +61,7 @@ final class RabbitClusterTest {
             log.follow(1, after);
             after.await(before.entries().size());
             assertThat(after.entries().subList(0, before.entries().size())).isEqualTo(before.entries());
-            Await.until("alice is back", () -> looks(alice));
+            Await.until("alice is back", () -> canInspect(alice));
             assertThat(hold.isValid()).isTrue();
             assertThat(hold.release()).isEqualTo(Release.RELEASED);
             try (Hold next = bob.lock("orders/42").acquire(within(Await.SOON))) {
@@ -78,7 +78,7 @@ final class RabbitClusterTest {
         }
     }
 
-    private static boolean looks(Locker locker) {
+    private static boolean canInspect(Locker locker) {
         try {
             return !locker.lock("orders/42").inspect().isFree();
         } catch (BackendUnavailableException | OutcomeUnknownException e) {

@@ -9,7 +9,7 @@ import io.locker.spi.BackendUri;
 import java.net.ConnectException;
 import org.junit.jupiter.api.Test;
 
-/** Which faults of RabbitMQ are waited for. */
+/** Tests which of RabbitMQ's failures count as transient. */
 final class RabbitErrorsTest {
     private static boolean mayPass(Throwable failure) {
         RabbitAddress location = RabbitAddress.of(BackendUri.parse("rabbitmq://localhost"));
@@ -18,14 +18,14 @@ final class RabbitErrorsTest {
     }
 
     @Test
-    void aBrokerThatIsAwayIsWaitedFor() {
+    void anUnreachableBrokerIsATransientFailure() {
         assertThat(mayPass(new ConnectException("Connection refused"))).isTrue();
         assertThat(mayPass(new PossibleAuthenticationFailureException("hung up")))
                 .isTrue();
     }
 
     @Test
-    void aWrongPasswordIsNot() {
+    void aWrongPasswordIsAPermanentFailure() {
         assertThat(mayPass(new AuthenticationFailureException("ACCESS_REFUSED")))
                 .isFalse();
     }

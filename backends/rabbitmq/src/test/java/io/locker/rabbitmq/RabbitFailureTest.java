@@ -31,11 +31,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What can go wrong with a broker, what is said, and what is claimed to be known. */
+/** Tests broker failures: the error messages, and what they claim about the outcome. */
 final class RabbitFailureTest {
     private static final Duration SHORT = Duration.ofSeconds(1);
 
-    /** After this time the client of RabbitMQ would connect again, in our tests. */
+    /** The interval after which RabbitMQ's client would reconnect in these tests. */
     private static final Duration RECOVERY = Duration.ofMillis(500);
 
     private static @Nullable TestServer server;
@@ -73,7 +73,7 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void aBrokerThatIsNotThereIsToldAtOnce() throws IOException {
+    void anUnreachableBrokerIsReportedAtOnce() throws IOException {
         int nobody = TestServers.freePort();
 
         timed(
@@ -86,7 +86,7 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void whatIsNoRabbitMqIsTold() throws IOException {
+    void aServerThatIsNotRabbitMqIsReported() throws IOException {
         try (ServerSocket other = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             Thread answers = new Thread(() -> {
                 try (Socket client = other.accept()) {
@@ -105,7 +105,7 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void aWrongPasswordIsToldWithoutIt() {
+    void aWrongPasswordIsReportedAndNotPrinted() {
         String uri = "rabbitmq://guest:open-sesame@127.0.0.1:" + server().port() + "/";
 
         assertThatThrownBy(() -> RabbitTestStream.open(uri, Duration.ofSeconds(5)))
@@ -116,7 +116,7 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void anUnknownVirtualHostIsTold() {
+    void anUnknownVirtualHostIsReported() {
         String uri = "rabbitmq://guest:guest@127.0.0.1:" + server().port() + "/nowhere";
 
         assertThatThrownBy(() -> RabbitTestStream.open(uri, Duration.ofSeconds(5)))
@@ -126,8 +126,8 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void aBrokerThatDoesNotAnswerLeavesTheOutcomeOpen() {
-        testStream.open().close(); // to make the stream may take longer than the short time below
+    void aBrokerThatDoesNotRespondLeavesTheOutcomeUnknown() {
+        testStream.open().close(); // creating the stream may take longer than the short timeout below
         try (LogBackend log = RabbitTestStream.open(testStream.uri(), SHORT)) {
             log.append("a");
             server().freeze();
@@ -157,7 +157,7 @@ final class RabbitFailureTest {
         }
     }
 
-    private static boolean looks(Locker locker) {
+    private static boolean canInspect(Locker locker) {
         try {
             return !locker.lock("orders/42").inspect().isFree();
         } catch (BackendUnavailableException | OutcomeUnknownException e) {
@@ -217,7 +217,7 @@ final class RabbitFailureTest {
             server().kill();
             server().restart();
 
-            Await.until("alice is back", () -> looks(alice));
+            Await.until("alice is back", () -> canInspect(alice));
             assertThat(hold.isValid()).isTrue();
             assertThat(hold.release()).isEqualTo(Release.RELEASED);
             try (Hold next = Await.get(turn)) {
@@ -227,7 +227,7 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void aConnectionCutAfterSendingLeavesTheOutcomeOpen() throws Exception {
+    void aConnectionCutAfterSendingLeavesTheOutcomeUnknown() throws Exception {
         try (FaultProxy proxy = new FaultProxy(server().port());
                 LogBackend log = RabbitTestStream.open(at(proxy.port()), Duration.ofSeconds(20))) {
             RecordingLogFollower recorder = new RecordingLogFollower();
@@ -258,7 +258,7 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void manyDeliveriesThatBeginAndEndHarmNoOther() {
+    void manyShortSubscriptionsDoNotDisturbALaterOne() {
         try (LogBackend log = RabbitTestStream.open(testStream.uri(), Duration.ofSeconds(30))) {
             long first = log.append("0");
             RecordingLogFollower stays = new RecordingLogFollower();
@@ -276,7 +276,7 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void anInterruptIsKeptAndTheAnswerToo() {
+    void anInterruptedAppendSucceedsAndKeepsTheInterrupt() {
         try (LogBackend log = testStream.open()) {
             Thread.currentThread().interrupt();
 
@@ -288,7 +288,7 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void aStreamThatIsMadeAnewIsAnotherLog() {
+    void aRecreatedStreamIsADifferentLog() {
         try (LogBackend log = testStream.open()) {
             long made = log.madeAt();
             RecordingLogFollower recorder = new RecordingLogFollower();
@@ -312,7 +312,7 @@ final class RabbitFailureTest {
     }
 
     @Test
-    void whoHeldALockOfADeletedStreamIsToldAndTheNextTokenIsGreater() throws Exception {
+    void deletingTheStreamEndsAHoldAndTheNextTokenIsGreater() throws Exception {
         try (Locker alice = Locker.open(testStream.uri());
                 Locker bob = Locker.open(testStream.uri())) {
             Hold hold = alice.lock("orders/42").acquire(within(Await.SOON).lease(Duration.ofSeconds(60)));
@@ -327,9 +327,9 @@ final class RabbitFailureTest {
         }
     }
 
-    /** The client of RabbitMQ would repair it behind our backs: nobody would be told that something may be missing. */
+    /** RabbitMQ's client would recover it silently, and followers would not learn that they may have missed entries. */
     @Test
-    void aConnectionThatIsLostIsToldAndOnlyWeMakeAnotherOne() throws Exception {
+    void aLostConnectionIsReportedAndOnlyLockerReconnects() throws Exception {
         try (FaultProxy proxy = new FaultProxy(server().port());
                 LogBackend log = RabbitTestStream.open(at(proxy.port()), Duration.ofSeconds(20))) {
             RecordingLogFollower recorder = new RecordingLogFollower();
@@ -361,7 +361,7 @@ final class RabbitFailureTest {
 
             proxy.cut();
 
-            Await.until("alice is back", () -> looks(alice));
+            Await.until("alice is back", () -> canInspect(alice));
             assertThat(hold.isValid()).isTrue();
             assertThat(hold.release()).isEqualTo(Release.RELEASED);
             try (Hold next = bob.lock("orders/42").acquire(within(Await.SOON))) {

@@ -27,23 +27,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 
-/** A newcomer to a log that is long already. */
+/** Tests a client that joins a long log. */
 @Tag("ci")
 final class RabbitLateJoinTest {
     private static final int BATCH = 10_000;
 
-    /** What lies between two snapshots, and what comes until the next one is saved. */
+    /** The entries between two snapshots, plus those appended while the next one is saved. */
     private static final int BETWEEN_SNAPSHOTS = 15_000;
 
     @Test
-    void aNewcomerJoinsByTheSnapshot(TestReporter reporter) throws Exception {
+    void aNewcomerJoinsFromTheSnapshot(TestReporter reporter) throws Exception {
         try (RabbitTestStream testStream = RabbitTestStream.shared()) {
             joins(testStream, 25_000, reporter);
         }
     }
 
     @Test
-    void aSearchThatTimesOutGoesOnWhereItStopped() throws Exception {
+    void aSearchThatTimesOutResumesWhereItStopped() throws Exception {
         try (RabbitTestStream testStream = RabbitTestStream.shared();
                 LogBackend log = testStream.open();
                 LogBackend slow = RabbitTestStream.open(testStream.uri(), Duration.ofSeconds(30), new HastyTime())) {
@@ -87,7 +87,7 @@ final class RabbitLateJoinTest {
     @Test
     @Tag("slow")
     @Timeout(600)
-    void aNewcomerToAMillionEntriesJoinsByTheSnapshot(TestReporter reporter) throws Exception {
+    void aNewcomerToAMillionEntriesJoinsFromTheSnapshot(TestReporter reporter) throws Exception {
         try (TestServer server = TestServers.own(RabbitLaunchConfig.PLAIN);
                 RabbitTestStream testStream = RabbitTestStream.on(server)) {
             joins(testStream, 1_000_000, reporter);
@@ -101,7 +101,7 @@ final class RabbitLateJoinTest {
             long filling = System.nanoTime();
             testStream.operate(channel -> fill(channel, testStream.stream(), log.madeAt(), records));
             long filled = System.nanoTime();
-            // Who stays has to apply all of it before it can have anything, and is told so meanwhile.
+            // The running client must apply all these entries before it can get a lock, and fails until then.
             Await.until(Duration.ofMinutes(5), "all is applied", () -> getsOne(stays));
             long applied = System.nanoTime();
             Await.until("a snapshot near the end is saved", () -> newest(log) > records - BETWEEN_SNAPSHOTS);

@@ -23,7 +23,7 @@ final class RabbitLimitsTest {
                 "number of channels opened for user 'me' has reached the maximum allowed user limit of (1) | true",
                 "vhost limit not found | false"
             })
-    void aLimitIsWaitedForAndAWrongVirtualHostIsNot(String said, boolean mayPass) {
+    void aBrokerLimitIsTransientButAWrongVirtualHostIsNot(String said, boolean mayPass) {
         AMQP.Connection.Close close = new AMQP.Connection.Close.Builder()
                 .replyCode(AMQP.NOT_ALLOWED)
                 .replyText("NOT_ALLOWED - " + said)
@@ -38,7 +38,7 @@ final class RabbitLimitsTest {
     }
 
     @Test
-    void aStreamMayKeepMoreThanTwentyOfTheGreatestSegments() {
+    void aStreamMayKeepMoreThanTwentySegmentsOfMaximumSize() {
         try (RabbitTestStream stream = RabbitTestStream.shared();
                 LogBackend log = RabbitTestStream.open(stream.uri() + "&maxBytes=100000000000", Await.SOON)) {
             assertThat(log.append("entry")).isPositive();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** How messages look in the stream. */
+/** Tests the format of the messages in the stream. */
 final class RabbitMessageTest {
 
     private static RabbitMessage read(String text) {
@@ -17,7 +17,7 @@ final class RabbitMessageTest {
     }
 
     @Test
-    void anEntryLooksAlwaysTheSame() {
+    void theFormatOfAnEntryIsStable() {
         byte[] body = RabbitMessage.write(Kind.ENTRY, 1_700_000_000_000_000L, "writer 7", "two\nlines \u00e4");
 
         assertThat(new String(body, StandardCharsets.UTF_8))
@@ -31,7 +31,7 @@ final class RabbitMessageTest {
     }
 
     @Test
-    void aPartSaysOfWhichSnapshotItIs() {
+    void aPartIdentifiesItsSnapshot() {
         RabbitMessage record = Objects.requireNonNull(
                 RabbitMessage.read(RabbitMessage.write(new SnapshotPart(12, 1, 3), 5, "writer 8", "text")));
 
@@ -41,14 +41,14 @@ final class RabbitMessageTest {
     }
 
     @Test
-    void whatIsNotOursIsNothing() {
+    void aForeignMessageIsIgnored() {
         assertThat(RabbitMessage.read(new byte[0])).isNull();
         assertThat(RabbitMessage.read("hello".getBytes(StandardCharsets.UTF_8))).isNull();
         assertThat(RabbitMessage.read(new byte[1_000])).isNull();
     }
 
     @Test
-    void whatALaterVersionWroteIsPassedOnToBeRefused() {
+    void aMessageOfALaterVersionIsPassedOnToBeRefused() {
         for (String later : List.of(
                 "locker-stream 2 entry 1 w 1\nx",
                 "locker-stream 1 other 1 w 1\nx",

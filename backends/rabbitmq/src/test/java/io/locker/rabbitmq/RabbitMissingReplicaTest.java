@@ -32,7 +32,7 @@ final class RabbitMissingReplicaTest {
     }
 
     @Test
-    void aNodeWithoutAReplicaIsPassedOver() {
+    void aNodeWithoutAReplicaIsSkipped() {
         try (TestServer old = startNode(1);
                 LogBackend first = RabbitTestStream.open(old.url(), Await.SOON);
                 TestServer added = startNode(2)) {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a log whose beginning RabbitMQ has thrown away. */
+/** Tests a log whose oldest messages RabbitMQ has dropped. */
 @Tag("ci")
 final class RabbitRetentionTest {
     private static final int LENGTH = 200_000;
@@ -61,7 +61,7 @@ final class RabbitRetentionTest {
     }
 
     @Test
-    void whatIsForgottenIsToldAndASnapshotHelps() {
+    void droppedEntriesAreReportedAndASnapshotReplacesThem() {
         try (LogBackend log = open()) {
             long made = log.madeAt();
             log.append("first");
@@ -91,7 +91,7 @@ final class RabbitRetentionTest {
         }
     }
 
-    /** It never gets the lock, but its time may be over before it has searched the whole stream. */
+    /** The newcomer never gets the lock, but it may time out before it has searched the whole stream. */
     private static boolean isToldWhatIsForgotten(Locker newcomer) {
         Throwable failure = catchThrowable(() -> newcomer.lock("a").acquire(within(Duration.ofSeconds(2))));
         assertThat(failure).isInstanceOf(LockException.class);
@@ -101,7 +101,7 @@ final class RabbitRetentionTest {
     }
 
     @Test
-    void whoTakesPartSavesWhatTheStreamForgets() throws Exception {
+    void aParticipantSavesASnapshotBeforeEntriesAreDropped() throws Exception {
         try (LogBackend log = open();
                 Locker stays = Locker.open(testStream.uri())) {
             Hold held = stays.lock("held").acquire(within(Await.SOON).lease(Duration.ofMinutes(10)));
@@ -115,7 +115,7 @@ final class RabbitRetentionTest {
             log.follow(1, late);
             late.awaitEnd();
 
-            // It reads many megabytes before it can answer.
+            // The client reads many megabytes before it can respond.
             LockerOptions options = LockerOptions.defaults().withRequestTimeout(Await.EVENTUALLY);
             try (Locker newcomer = Locker.open(testStream.uri(), options)) {
                 assertThat(newcomer.lock("held").inspect().isFree()).isFalse();
@@ -124,9 +124,9 @@ final class RabbitRetentionTest {
         }
     }
 
-    /** RabbitMQ counts a note of its own at the beginning of each file. */
+    /** RabbitMQ gives an offset to an internal record at the start of each segment. */
     @Test
-    void nothingIsMissedBetweenTwoFilesOfTheStream() {
+    void noEntryIsMissedBetweenTwoSegments() {
         try (LogBackend log = open()) {
             RecordingLogFollower early = new RecordingLogFollower();
             RecordingLogFollower late = new RecordingLogFollower();
@@ -148,7 +148,7 @@ final class RabbitRetentionTest {
     }
 
     @Test
-    void aSnapshotThatTheStreamWouldForgetIsRefused() {
+    void aSnapshotTooLargeForTheStreamIsRefused() {
         try (LogBackend log = open()) {
             long index = log.append("first");
 

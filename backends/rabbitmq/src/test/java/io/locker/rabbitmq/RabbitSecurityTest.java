@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Encrypted connections, and users that may do no more than they need. */
+/** Tests encrypted connections, and users with minimal permissions. */
 @Tag("slow")
 final class RabbitSecurityTest {
     private static final String PASSWORD = "for-this-test";
@@ -147,7 +147,7 @@ final class RabbitSecurityTest {
     }
 
     @Test
-    void aCertificateThatNobodyTrustsIsRefused() throws Exception {
+    void anUntrustedCertificateIsRefused() throws Exception {
         Path other = TestCertificate.make(Files.createDirectory(folder.resolve("other")), "san=ip:127.0.0.1")
                 .certificate();
 
@@ -187,7 +187,7 @@ final class RabbitSecurityTest {
     }
 
     @Test
-    void whoMayNotMakeTheStreamIsToldSo() {
+    void aMissingPermissionToCreateTheStreamIsReported() {
         assertThatThrownBy(() -> Locker.open(as("locker", "other")))
                 .isInstanceOf(NotPermittedException.class)
                 .hasMessageStartingWith(
@@ -195,7 +195,7 @@ final class RabbitSecurityTest {
     }
 
     @Test
-    void whoMayNotWriteIsToldSo() throws Exception {
+    void aMissingPermissionToWriteIsReported() throws Exception {
         takesALock(as("locker", "locker"));
 
         assertThatThrownBy(() -> Locker.open(as("reader", "locker")))

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the participants of one stream make of what others wrote into it: twice, or in a later version. */
+/** Tests how participants handle messages in their stream that are duplicated or come from a later version. */
 final class RabbitSharedStreamTest {
 
-    /** All is told at once here, so nothing waits for as long. */
+    /** A timeout that is never reached, because every failure here is reported immediately. */
     private static final Duration PATIENT = Duration.ofSeconds(20);
 
     private static final Duration LEASE = Duration.ofSeconds(60);
@@ -44,7 +44,7 @@ final class RabbitSharedStreamTest {
         return locker.lock(name).acquire(within(Await.SOON).lease(LEASE));
     }
 
-    /** All that participants have asked for until now, as it lies in the stream. */
+    /** Returns all entries that participants have appended so far. */
     private List<String> entries(LogBackend log) {
         RecordingLogFollower recorder = new RecordingLogFollower();
         long end = log.append("locker-log 1 looks 1");
@@ -56,7 +56,7 @@ final class RabbitSharedStreamTest {
     }
 
     @Test
-    void whatLiesInTheStreamTwiceIsDoneOnce() throws Exception {
+    void aDuplicatedEntryIsAppliedOnce() throws Exception {
         try (Locker alice = Locker.open(testStream.uri());
                 LogBackend log = testStream.open()) {
             take(alice, "orders/42").close();
@@ -83,7 +83,7 @@ final class RabbitSharedStreamTest {
         }
     }
 
-    /** Of the message around an entry, of the entry, and of what an entry says. */
+    /** A later version of the message header, of the entry, and of a command. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -92,7 +92,7 @@ final class RabbitSharedStreamTest {
                 "locker-stream 1 entry MADE later 1\nlocker-log 2 later 1\nbeat x",
                 "locker-stream 1 entry MADE later 1\nlocker-log 1 later 1\nfrobnicate x"
             })
-    void whatALaterVersionWroteStopsThisOneLoudly(String later) throws Exception {
+    void aMessageOfALaterVersionStopsTheClientWithAnError(String later) throws Exception {
         LockerOptions options = LockerOptions.defaults().withRequestTimeout(PATIENT);
         try (Locker locker = Locker.open(testStream.uri(), options);
                 LogBackend log = testStream.open()) {
@@ -109,7 +109,7 @@ final class RabbitSharedStreamTest {
     }
 
     @Test
-    void aSnapshotOfALaterVersionStopsANewcomerLoudly() throws Exception {
+    void aSnapshotOfALaterVersionStopsANewcomerWithAnError() throws Exception {
         try (Locker alice = Locker.open(testStream.uri());
                 LogBackend log = testStream.open()) {
             take(alice, "a").close();

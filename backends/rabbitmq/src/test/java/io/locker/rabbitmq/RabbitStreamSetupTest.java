@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Queues that are there before us. */
+/** Tests queues that already exist when Locker connects. */
 final class RabbitStreamSetupTest {
     private final RabbitTestStream testStream = RabbitTestStream.shared();
 
@@ -23,11 +23,11 @@ final class RabbitStreamSetupTest {
         testStream.operate(channel -> channel.queueDeclare(testStream.stream(), durable, false, false, arguments));
     }
 
-    private void refused(String... words) {
+    private void refused(String... fragments) {
         assertThatThrownBy(() ->
                         RabbitTestStream.open(testStream.uri(), Await.SOON).close())
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageContainingAll(words)
+                .hasMessageContainingAll(fragments)
                 .hasMessageContaining("stream=" + testStream.stream());
     }
 
@@ -52,14 +52,14 @@ final class RabbitStreamSetupTest {
     }
 
     @Test
-    void aQueueThatDoesNotLastIsRefused() {
+    void aNonDurableQueueIsRefused() {
         declare(false, Map.of());
 
         refused("not safe for locks", "argument=durable");
     }
 
     @Test
-    void aStreamThatForgetsByAgeIsRefused() {
+    void aStreamWithAMaximumAgeIsRefused() {
         declare(true, Map.of("x-queue-type", "stream", "x-max-age", "1h"));
 
         refused("not safe for locks", "argument=x-max-age value=1h");
@@ -73,14 +73,14 @@ final class RabbitStreamSetupTest {
     }
 
     @Test
-    void aStreamThatForgetsMostOfItAtOnceIsRefused() {
+    void aStreamWithOversizedSegmentsIsRefused() {
         declare(true, Map.of("x-queue-type", "stream", "x-max-length-bytes", 600_000_000L));
 
         refused("not safe for locks", "argument=x-stream-max-segment-size-bytes value=500000000");
     }
 
     @Test
-    void aStreamThatForgetsNothingIsUsed() {
+    void aStreamWithUnlimitedRetentionIsUsed() {
         declare(true, Map.of("x-queue-type", "stream"));
 
         used();
@@ -105,7 +105,7 @@ final class RabbitStreamSetupTest {
     }
 
     @Test
-    void whatOthersPutIntoTheStreamIsPassedOver() {
+    void foreignMessagesInTheStreamAreSkipped() {
         used();
         testStream.operate(channel -> channel.basicPublish("", testStream.stream(), null, new byte[] {1, 2, 3}));
 

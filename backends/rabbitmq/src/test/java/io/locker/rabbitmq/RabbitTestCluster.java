@@ -13,7 +13,7 @@ final class RabbitTestCluster implements AutoCloseable {
     private final List<TestServer> nodes = new ArrayList<>();
     private final TestProcess epmd;
 
-    /** Through one {@code epmd} the nodes find one another. It is nobody's part, because each node may be killed. */
+    /** The nodes find each other through one {@code epmd}, which runs separately because any node may be killed. */
     RabbitTestCluster(RabbitLaunchConfig base) {
         int port = TestServers.freePort();
         epmd = TestProcess.command("epmd", "-port", "" + port, "-address", "127.0.0.1")

@@ -45,7 +45,7 @@ record RabbitTestStream(TestServer server, String stream) implements AutoCloseab
         return (LogBackend) new RabbitBackendProvider().open(new OpenRequest(BackendUri.parse(uri), timeout, time));
     }
 
-    /** A connection as an operator has it. */
+    /** Opens a plain connection, as an operator would. */
     Connection connect() throws IOException {
         try {
             ConnectionFactory factory = new ConnectionFactory();

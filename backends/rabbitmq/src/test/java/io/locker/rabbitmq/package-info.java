@@ -1,4 +1,4 @@
-/** What a real RabbitMQ does to us, and the contracts that every backend passes. */
+/** Tests against a real RabbitMQ, including the contracts that every backend passes. */
 @NullMarked
 package io.locker.rabbitmq;
 

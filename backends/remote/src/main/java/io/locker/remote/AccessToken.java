@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** What proves who comes. Not a record, so that nothing prints it by accident. */
+/** The client's access token. Not a record, so that it is never printed by accident. */
 final class AccessToken {
-    /** It travels in a header, where not everything may stand. */
+    /** The token is sent in a header, which allows only printable ASCII. */
     private static final Pattern FORM = Pattern.compile("[!-~]+");
 
     private final @Nullable String text;
@@ -21,7 +21,7 @@ final class AccessToken {
         this.file = file;
     }
 
-    /** Reads what an address says of it. */
+    /** Reads the token, or the name of its file, from an address. */
     static AccessToken of(BackendUri uri) {
         String text = uri.parameters().get("token");
         Path file = uri.file("tokenFile").orElse(null);

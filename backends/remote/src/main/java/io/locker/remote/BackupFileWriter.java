@@ -13,8 +13,8 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that is there with its name once all of it is on the disk, and never in place of another one. Only its owner
- * may read it.
+ * Writes a file that appears under its name only once it is completely on disk, and never replaces an existing file.
+ * Only its owner may read it.
  */
 final class BackupFileWriter implements AutoCloseable {
     private final Path file;
@@ -29,7 +29,7 @@ final class BackupFileWriter implements AutoCloseable {
         fresh = Files.createTempFile(this.file.getParent(), this.file.getFileName() + ".", ".part");
     }
 
-    /** Nothing was written so far that counts. */
+    /** Starts or restarts writing, and discards anything written so far. */
     void begin() {
         try {
             close(channel);
@@ -52,7 +52,7 @@ final class BackupFileWriter implements AutoCloseable {
         }
     }
 
-    /** All was written: gives it its name. */
+    /** Gives the completely written file its final name. */
     void finish() throws IOException {
         FileChannel open = channel;
         if (open != null) {
@@ -65,7 +65,10 @@ final class BackupFileWriter implements AutoCloseable {
         }
     }
 
-    /** A second name never replaces a file, whoever else makes one at this moment; not every file system has them. */
+    /**
+     * Prefers a hard link, which never replaces a file that is created concurrently; not every file system supports
+     * links.
+     */
     private void rename() throws IOException {
         try {
             Path unused = Files.createLink(file, fresh);

@@ -37,8 +37,8 @@ public final class ClusterAdminClient implements AutoCloseable {
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final int CATCH_UP_LOOKS = 5;
-    private static final int TRANSFER_LOOKS = 100;
+    private static final int CATCH_UP_POLLS = 5;
+    private static final int TRANSFER_POLLS = 100;
 
     private final RemoteAddress location;
     private final Duration timeout;
@@ -230,7 +230,7 @@ public final class ClusterAdminClient implements AutoCloseable {
      */
     public Health health() {
         ClusterSurvey survey = new ClusterSurvey(location.nodes(), this::status);
-        for (int look = 0; look < CATCH_UP_LOOKS && survey.askLaggingAgain(); look++) {
+        for (int poll = 0; poll < CATCH_UP_POLLS && survey.askLaggingAgain(); poll++) {
             LockSupport.parkNanos(PAUSE_NANOS);
         }
         return survey.health();
@@ -307,7 +307,7 @@ public final class ClusterAdminClient implements AutoCloseable {
 
     /** An older leader answers as soon as it has asked the other node, even a dead one. */
     private static void awaitLeader(ClusterBlockingStub formerLeader, String node) {
-        for (int look = 0; look < TRANSFER_LOOKS; look++) {
+        for (int poll = 0; poll < TRANSFER_POLLS; poll++) {
             Proto.StatusResponse said = formerLeader.status(Proto.StatusRequest.getDefaultInstance());
             String leader = said.getLeader();
             if (node.isEmpty() ? !leader.isEmpty() && !leader.equals(said.getNode()) : leader.equals(node)) {
@@ -356,7 +356,7 @@ public final class ClusterAdminClient implements AutoCloseable {
                     throw failure;
                 }
                 boolean isAnswer = RemoteErrors.isRefusal(e);
-                worst = answered && !isAnswer ? worst : failure; // a node that answers knows more
+                worst = answered && !isAnswer ? worst : failure; // prefer the error of a node that responded
                 answered |= isAnswer;
             }
         }
@@ -380,7 +380,7 @@ public final class ClusterAdminClient implements AutoCloseable {
         }
     }
 
-    /** A change may take many minutes, so a short question finds out first whether the node is frozen. */
+    /** A change may take many minutes, so a quick status request first checks whether the node is frozen. */
     private Object done(Consumer<ClusterBlockingStub> change, ClusterBlockingStub stub) {
         try {
             Proto.StatusResponse unused = stub.withDeadlineAfter(
@@ -406,24 +406,24 @@ public final class ClusterAdminClient implements AutoCloseable {
         };
     }
 
-    private <T> T ask(HostPort node, Function<ClusterBlockingStub, T> question) {
+    private <T> T ask(HostPort node, Function<ClusterBlockingStub, T> call) {
         try {
-            return askAt(node, question);
+            return askAt(node, call);
         } catch (StatusRuntimeException e) {
             HostPort other = GrpcPortDiscovery.isLikely(e) ? GrpcPortDiscovery.grpc(node, location.security()) : null;
             if (other == null) {
                 throw e;
             }
-            return askAt(other, question);
+            return askAt(other, call);
         }
     }
 
-    private <T> T askAt(HostPort node, Function<ClusterBlockingStub, T> question) {
+    private <T> T askAt(HostPort node, Function<ClusterBlockingStub, T> call) {
         ManagedChannel channel = network.channel(node, new InetSocketAddress(node.host(), node.port()));
         try {
             ClusterBlockingStub stub =
                     ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return question.apply(withToken(stub, location.token().text()));
+            return call.apply(withToken(stub, location.token().text()));
         } finally {
             ManagedChannel unused = channel.shutdownNow();
         }

@@ -16,7 +16,10 @@ import java.util.OptionalLong;
 final class ClusterRoles {
     private ClusterRoles() {}
 
-    /** Judges the answers. {@code names} has the name of the member at an address, for nodes that did not answer. */
+    /**
+     * Derives the roles from the responses. {@code names} maps addresses to member names, for nodes that did not
+     * respond.
+     */
     static Health judge(List<NodeStatus> answers, Map<String, String> names) {
         Optional<View> leader = leader(answers);
         List<String> members = leader.map(view -> view.lead().members()).orElse(List.of());

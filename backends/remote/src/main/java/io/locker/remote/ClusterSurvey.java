@@ -57,8 +57,8 @@ final class ClusterSurvey {
     }
 
     /**
-     * Asks the followers that lag once more. The leader's answer stays, so that the followers of a busy leader can
-     * reach it. Returns false if none lags.
+     * Asks the followers that lag once more. The leader is not asked again, so that the followers of a busy leader can
+     * catch up with its reported index. Returns false if none lags.
      */
     boolean askLaggingAgain() {
         List<Node> nodes = health().nodes();

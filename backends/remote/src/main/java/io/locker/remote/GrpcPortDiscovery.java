@@ -12,9 +12,9 @@ import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who names the port of a node for HTTP is understood as well: that port tells everybody, without asking who comes,
- * where the same node speaks gRPC. Only the port is believed; the host stays the one that was named, which is also the
- * one for which the node has to show a certificate.
+ * Lets an address name a node's HTTP port instead of its gRPC port. The HTTP port reveals the gRPC port to any client,
+ * without authentication. Only that port is trusted: the host stays the one in the address, for which the node must
+ * also present a certificate.
  */
 final class GrpcPortDiscovery {
     private static final String HEADER = "Locker-Grpc-Port";
@@ -22,11 +22,11 @@ final class GrpcPortDiscovery {
 
     private GrpcPortDiscovery() {}
 
-    /** Whoever listens there does not speak as gRPC does, but perhaps HTTP of an older version. */
+    /** Returns whether a failure suggests that the port speaks HTTP/1 instead of gRPC. */
     static boolean isLikely(Throwable why) {
         for (Throwable next = why; next != null; next = next.getCause()) {
             String said = String.valueOf(next.getMessage());
-            // The first without TLS, the others with it.
+            // The first message occurs without TLS, the second with it.
             if (said.contains("First received frame was not SETTINGS") || said.contains("ALPN")) {
                 return true;
             }
@@ -34,7 +34,7 @@ final class GrpcPortDiscovery {
         return false;
     }
 
-    /** Asks for the same node by gRPC; null if nobody there knows. Blocks for a short time at most. */
+    /** Asks an HTTP port for the node's gRPC address; returns null if it gets none. Blocks only briefly. */
     static @Nullable HostPort grpc(HostPort node, @Nullable TlsOptions security) {
         try {
             HttpURLConnection connection = connection(node, security);
@@ -46,7 +46,7 @@ final class GrpcPortDiscovery {
                 connection.disconnect();
             }
         } catch (IOException e) {
-            return null; // what gRPC said is what the user is told
+            return null; // the user gets the original gRPC error
         }
     }
 

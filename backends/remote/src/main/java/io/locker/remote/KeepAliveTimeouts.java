@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How long a connection may be silent before it is taken for dead. A connection of which the other side is gone without
- * a word looks like one on which nobody speaks; so the node is asked now and then, and a connection without an answer
- * is ended while there is time in the shortest lease to open another.
+ * The timeouts that detect a dead connection. A peer that has vanished silently looks like an idle one, so the client
+ * pings the node periodically. It closes an unresponsive connection early enough to open another within the shortest
+ * lease.
  */
 final class KeepAliveTimeouts {
     private static final long SHORTEST = Duration.ofMillis(100).toNanos();
@@ -21,7 +21,7 @@ final class KeepAliveTimeouts {
         silence = new AtomicLong(Math.max(SHORTEST, requestTimeout.toNanos() / 2));
     }
 
-    /** Learns of leases from the sessions that are opened. */
+    /** Records the lease if the call opens a session. */
     void learnLease(ServiceCall call) {
         if (call instanceof ServiceCall.ExecuteCommand carry && carry.command() instanceof Command.OpenSession open) {
             long half = Math.min(open.lease(), LONGEST_LEASE_MICROS) * 500;
@@ -29,17 +29,17 @@ final class KeepAliveTimeouts {
         }
     }
 
-    /** Returns after which silence a connection is ended. */
+    /** Returns the duration of silence after which a connection is closed. */
     long limit() {
         return silence.get();
     }
 
-    /** Returns after which silence the node is asked. */
+    /** Returns the duration of silence after which the node is pinged. */
     long askAfter() {
         return limit() / 2;
     }
 
-    /** Returns how often to look. */
+    /** Returns the interval between checks. */
     long step() {
         return limit() / 8;
     }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * One search for the node that serves, on the caller's thread. It asks the nodes in rounds. A node that refuses may
  * name the leader, which is asked next, even if the address does not list it.
  *
- * <p>A slow node or name server is not given up: the search goes on beside it, and the first welcome wins. So a silent
- * node costs only {@link #HEAD_START}, and a slow one still has the whole time.
+ * <p>A slow node or name server is not abandoned: the search continues in parallel, and the first welcome wins. So a
+ * silent node costs only {@link #HEAD_START}, and a slow one still has the whole time.
  */
 final class LeaderSearch implements AutoCloseable {
     private static final long HEAD_START = TimeUnit.MILLISECONDS.toNanos(400);
@@ -46,10 +46,13 @@ final class LeaderSearch implements AutoCloseable {
     private @Nullable RemoteConnection leader;
     private @Nullable BackendUnavailableException failure;
 
-    /** Those that do not let this user in. They are not asked again. */
+    /** The nodes that have refused this user, which are not asked again. */
     private final Set<Target> refusing = new HashSet<>();
 
-    /** Whether a node has answered in this round that it does not serve now, and names no leader that refuses us. */
+    /**
+     * Whether a node has responded in this round that it does not serve, without naming a leader that refuses this
+     * user.
+     */
     private boolean answered;
 
     /** A node at one of its IP addresses; without one, the node's name has to be looked up. */
@@ -74,7 +77,7 @@ final class LeaderSearch implements AutoCloseable {
     /**
      * Returns the connection to the leader.
      *
-     * @param wasThere whether to go on although no node can be reached
+     * @param wasThere whether to continue even if no node can be reached
      */
     RemoteConnection run(List<HostPort> nodes, boolean wasThere) {
         for (int round = 1; ; round++) {
@@ -97,7 +100,7 @@ final class LeaderSearch implements AutoCloseable {
         }
     }
 
-    /** A connection that was opened during an outage may stay dead after it, so a fresh one runs beside it. */
+    /** A connection that was opened during an outage may stay dead after it, so a new one is tried in parallel. */
     private void redialSilentNodes() {
         for (Map.Entry<Target, Attempt> first : List.copyOf(pending.entrySet())) {
             Target target = first.getKey();
@@ -137,7 +140,7 @@ final class LeaderSearch implements AutoCloseable {
         RemoteConnection connection =
                 new RemoteConnection(around, node, around.network().channel(node, found));
         try {
-            // During an election the node delays its answer. The other half of the time is for the way there and back.
+            // During an election the node delays its answer. The other half of the time is reserved for the round trip.
             return new Attempt(
                     connection.open(Duration.ofNanos(Math.max(0, timeLeft()) / 2)), connection, time.nanos());
         } catch (RuntimeException e) {
@@ -160,7 +163,7 @@ final class LeaderSearch implements AutoCloseable {
         return numbers;
     }
 
-    /** Takes answers until the leader is found, the condition holds, or so many nanoseconds have passed. */
+    /** Processes responses until the leader is found, the condition holds, or the given nanoseconds have passed. */
     private void await(long nanos, BooleanSupplier enough) {
         long until = time.nanos() + Math.min(nanos, timeLeft());
         while (leader == null && !enough.getAsBoolean()) {
@@ -192,7 +195,10 @@ final class LeaderSearch implements AutoCloseable {
         }
     }
 
-    /** A node that answers knows more than one that does not. One that refuses the user may be alone in that. */
+    /**
+     * Records a failure. A response is more informative than silence, but a node that refuses the user may be the only
+     * one.
+     */
     private void failed(Target target, Throwable why) {
         HostPort node = target.node();
         if (RemoteErrors.isRefusal(why)) {
@@ -234,7 +240,7 @@ final class LeaderSearch implements AutoCloseable {
         }
     }
 
-    /** Ends the attempts that have not won. */
+    /** Cancels the attempts that did not win. */
     @Override
     public void close() {
         pending.values().forEach(LeaderSearch::close);

@@ -6,9 +6,9 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The calls that wait to be sent. Not safe for use by several threads. */
+/** The calls that wait to be sent. Not thread-safe. */
 final class OutgoingCallQueue {
-    /** Far more than a client has to say at one time that is not cut off. */
+    /** Far more than a client queues at once while it is connected. */
     static final long MOST_BYTES = 64L << 20;
 
     private static final int FRAME_BYTES = 1 << 20;
@@ -38,7 +38,7 @@ final class OutgoingCallQueue {
         ping = 0;
     }
 
-    /** Returns all that waits, or as much of it as goes into one message; null if nothing waits. */
+    /** Returns as many waiting calls as fit into one message; null if there are none. */
     Proto.@Nullable Calls next() {
         if (calls.isEmpty() && ping == 0) {
             return null;

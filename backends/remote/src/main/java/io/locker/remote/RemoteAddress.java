@@ -8,11 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the server is, and as whom to come.
+ * A parsed {@code locker:} address.
  *
- * @param nodes the nodes given, in that order
- * @param token what proves who comes
- * @param security how to be sure of the server; null to talk in the open
+ * @param nodes the nodes, in the given order
+ * @param token the client's access token
+ * @param security the TLS options; null for plaintext
  */
 record RemoteAddress(
         List<HostPort> nodes, AccessToken token, @Nullable TlsOptions security) {

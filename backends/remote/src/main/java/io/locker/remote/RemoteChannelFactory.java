@@ -20,15 +20,17 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** The connections of one backend. One thread serves them all; it passes words on, and does nothing that takes long. */
+/**
+ * Creates the channels of one backend. A single thread serves them all; it only relays messages, and must not block.
+ */
 final class RemoteChannelFactory implements AutoCloseable {
-    /** An answer can hold how all claims of a session stand. */
+    /** Large, because one response can contain the state of all claims of a session. */
     private static final int LONGEST_MESSAGE = 64 << 20;
 
     private static final int LONGEST_CONNECT_MILLIS = 10_000;
     private static final long CLOSE_SECONDS = 1;
 
-    /** Of the kind that Netty 4.1 has too, which is inside the gRPC of Spring Boot 4.1. */
+    /** An event loop type that also exists in Netty 4.1, which the gRPC of Spring Boot 4.1 contains. */
     @SuppressWarnings("deprecation")
     private final EventLoopGroup loop = new NioEventLoopGroup(1, DaemonThreads.factory("locker-remote"));
 
@@ -49,7 +51,7 @@ final class RemoteChannelFactory implements AutoCloseable {
                 .maxInboundMessageSize(LONGEST_MESSAGE)
                 .disableRetry()
                 .disableServiceConfigLookUp();
-        // With TLS, the name or number in the address is the one for which the node has to show a certificate.
+        // With TLS, the node's certificate must match the host name or IP address given in the address.
         return (security == null ? builder.usePlaintext() : builder.sslContext(context(security))).build();
     }
 
@@ -66,12 +68,12 @@ final class RemoteChannelFactory implements AutoCloseable {
         }
     }
 
-    /** Runs what is short on the thread of the connections; nothing when they have ended. */
+    /** Runs a short task on the I/O thread; does nothing after this factory is closed. */
     void later(Runnable task) {
         try {
             loop.execute(task);
         } catch (RejectedExecutionException e) {
-            // Closed.
+            // The factory is closed.
         }
     }
 

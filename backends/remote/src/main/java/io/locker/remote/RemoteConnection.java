@@ -27,21 +27,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream to one node, with the connection that it needs.
+ * One gRPC stream to one node, with its channel.
  *
- * <p>Callers queue their calls, and the thread of the connections sends all that is queued in one message. So calls of
- * several threads share a frame, an entry of the log and an answer. The listener is called by the thread of the
- * connections only, and never while the lock of what is to be sent is held.
+ * <p>Callers queue their calls, and the I/O thread sends all queued calls in one message. Calls from several threads
+ * therefore share a frame, a log entry and a response. The listener is called only by the I/O thread, and never while
+ * the lock of the send queue is held.
  */
 final class RemoteConnection implements ServiceConnection, ClientResponseObserver<Proto.Calls, Proto.Words> {
-    /** Room for what a message has beside its one call. */
+    /** The allowance for a frame's overhead around a single call. */
     private static final int FRAME_SLACK = 64;
 
     private final ConnectionContext around;
     private final HostPort node;
     private final ManagedChannel channel;
     private final CompletableFuture<Proto.Welcome> welcome = new CompletableFuture<>();
-    private final ReentrantLock guard = new ReentrantLock();
+    private final ReentrantLock mutex = new ReentrantLock();
     private final OutgoingCallQueue outgoing = new OutgoingCallQueue();
     private final ReentrantLock speaking = new ReentrantLock();
     private volatile @Nullable ServiceListener listener;
@@ -58,12 +58,12 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     private volatile int maxFrame = Integer.MAX_VALUE;
 
     /**
-     * What a connection needs of its backend.
+     * The parts of the backend that a connection uses.
      *
-     * @param network the connections
+     * @param network the channel factory
      * @param time the clock
-     * @param pulse how long it may be silent
-     * @param token who comes
+     * @param pulse the keep-alive timeouts
+     * @param token the client's access token
      */
     record ConnectionContext(
             RemoteChannelFactory network, TimeSource time, KeepAliveTimeouts pulse, AccessToken token) {}
@@ -79,9 +79,9 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     }
 
     /**
-     * Opens the stream. Done when the node has bidden welcome; fails with what the library says.
+     * Opens the stream. The result completes with the node's welcome message, or fails with gRPC's error.
      *
-     * @param maxWait how long the node may hold us while it does not know who serves
+     * @param maxWait how long the node may delay its response while it knows no leader
      */
     CompletableFuture<Proto.Welcome> open(Duration maxWait) {
         Metadata headers = new Metadata();
@@ -96,7 +96,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         return welcome;
     }
 
-    /** From now on this listener hears, and the connection is watched. */
+    /** Sets the listener, and starts the keep-alive checks. */
     void listen(ServiceListener hearing) {
         listener = hearing;
         watch();
@@ -136,7 +136,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     private void enqueue(List<Proto.Call> written) {
         boolean first;
         boolean tooMuch;
-        guard.lock();
+        mutex.lock();
         try {
             if (ended) {
                 return;
@@ -146,7 +146,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             flushScheduled = true;
             tooMuch = outgoing.isTooMuch();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         if (tooMuch) {
             end(new BackendUnavailableException(
@@ -159,12 +159,12 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     }
 
     private void flush() {
-        guard.lock();
+        mutex.lock();
         try {
             flushScheduled = false;
             flushGuarded();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
@@ -180,16 +180,16 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     }
 
     @Override
-    public void onNext(Proto.Words message) {
+    public void onNext(Proto.Words frame) {
         heardAt = around.time().nanos();
-        List<ServiceMessage> words = new ArrayList<>(message.getWordsCount());
+        List<ServiceMessage> messages = new ArrayList<>(frame.getWordsCount());
         try {
-            for (Proto.Word word : message.getWordsList()) {
-                ServiceMessage read = ServiceMessageCodec.read(word);
+            for (Proto.Word message : frame.getWordsList()) {
+                ServiceMessage read = ServiceMessageCodec.read(message);
                 if (read != null) {
-                    words.add(read);
-                } else if (word.hasWelcome()) {
-                    welcomed(word.getWelcome());
+                    messages.add(read);
+                } else if (message.hasWelcome()) {
+                    welcomed(message.getWelcome());
                 }
             }
         } catch (IllegalArgumentException e) {
@@ -199,7 +199,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
                     e));
             return;
         }
-        tell(words);
+        tell(messages);
     }
 
     private void welcomed(Proto.Welcome said) {
@@ -209,12 +209,12 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         boolean unused = welcome.complete(said);
     }
 
-    private void tell(List<ServiceMessage> words) {
+    private void tell(List<ServiceMessage> messages) {
         speaking.lock();
         try {
             ServiceListener hearing = listener;
-            if (hearing != null && !closed && !toldEnd && !words.isEmpty()) {
-                hearing.heard(words);
+            if (hearing != null && !closed && !toldEnd && !messages.isEmpty()) {
+                hearing.heard(messages);
             }
         } finally {
             speaking.unlock();
@@ -234,7 +234,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         end(why);
     }
 
-    /** Ends the connection; the listener hears why. */
+    /** Ends the connection, and reports the cause to the listener. */
     void end(BackendUnavailableException why) {
         if (stopStream()) {
             over = why;
@@ -256,9 +256,9 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         }
     }
 
-    /** Returns whether it was not stopped before. */
+    /** Stops the stream; returns false if it was already stopped. */
     private boolean stopStream() {
-        guard.lock();
+        mutex.lock();
         try {
             if (ended) {
                 return false;
@@ -269,7 +269,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
                 timer.cancel();
             }
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         ManagedChannel unused = channel.shutdownNow();
         return true;
@@ -284,7 +284,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         closed = true;
         flush();
         boolean unused = stopStream();
-        // What is being told just now is waited for.
+        // Wait for a listener call that is in progress.
         speaking.lock();
         try {
             toldEnd = true;
@@ -295,13 +295,13 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
 
     private void watch() {
         heardAt = around.time().nanos();
-        guard.lock();
+        mutex.lock();
         try {
             checkedAt = heardAt;
             askedAt = heardAt;
             lookAgain();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
@@ -314,14 +314,14 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         }
     }
 
-    /** Asks a silent node whether it is there, and ends the connection if it was asked in time and did not answer. */
+    /** Pings a silent node, and ends the connection if a timely ping got no response. */
     private void check() {
         long now = around.time().nanos();
         long step = around.pulse().step();
         boolean dead;
-        guard.lock();
+        mutex.lock();
         try {
-            // Who was frozen himself has not heard anything either, and listens first.
+            // If this process was paused, the silence is not the node's fault, so restart the count.
             if (now - checkedAt > 3 * step) {
                 heardAt = now;
             }
@@ -335,7 +335,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             }
             lookAgain();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         if (dead) {
             end(new BackendUnavailableException(

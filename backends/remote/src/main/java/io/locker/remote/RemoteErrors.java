@@ -10,18 +10,18 @@ import io.locker.wire.GrpcMetadataKeys;
 import java.net.ConnectException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in our words how a stream ended. */
+/** Translates gRPC failures into Locker's exceptions. */
 final class RemoteErrors {
     private RemoteErrors() {}
 
-    /** No stream came about. */
+    /** Returns the exception for a stream that could not be opened. */
     static BackendUnavailableException unreachable(HostPort node, Throwable why) {
         String trust = TlsErrors.sentence(why);
         String sentence = trust == null ? "The Locker server cannot be reached." : trust;
         return new BackendUnavailableException(sentence + " address=" + node + " detail=" + detail(why), why);
     }
 
-    /** A node answered that it does not serve. */
+    /** Returns the exception for a node that responded that it does not serve. */
     static BackendUnavailableException refused(HostPort node, Throwable why) {
         return unavailable(refusal(why), node, why);
     }
@@ -31,13 +31,13 @@ final class RemoteErrors {
         return unavailable ? "The Locker server is temporarily unavailable." : sentence(why);
     }
 
-    /** The node answered, and it was no failure on the way. */
+    /** Returns whether the failure is the node's own response, and not a network failure. */
     static boolean isRefusal(Throwable why) {
         Metadata trailers = Status.trailersFromThrowable(why);
         return isFinal(why) || (trailers != null && trailers.containsKey(GrpcMetadataKeys.LEADER));
     }
 
-    /** A stream that was there ended. */
+    /** Returns the exception for an established stream that has ended. */
     static BackendUnavailableException ended(HostPort node, @Nullable Throwable why) {
         if (why == null) {
             return new BackendUnavailableException("The Locker server ended the connection. address=" + node, null);
@@ -65,14 +65,14 @@ final class RemoteErrors {
         };
     }
 
-    /** The node that may serve instead; null if none was named. */
+    /** Returns the leader that the failure names; null if it names none. */
     static @Nullable HostPort leader(Throwable why) {
         Metadata trailers = Status.trailersFromThrowable(why);
         String named = trailers == null ? null : trailers.get(GrpcMetadataKeys.LEADER);
         return named == null ? null : HostPort.parse(named, RemoteAddress.PORT).orElse(null);
     }
 
-    /** Asking this node again is of no use. */
+    /** Returns whether a retry at this node is pointless. */
     static boolean isFinal(Throwable why) {
         return switch (Status.fromThrowable(why).getCode()) {
             case UNAUTHENTICATED, PERMISSION_DENIED, UNIMPLEMENTED -> true;
@@ -80,7 +80,7 @@ final class RemoteErrors {
         };
     }
 
-    /** The innermost cause knows best; what the library says around it is of no use to anybody. */
+    /** Returns the message of the innermost cause, because gRPC's wrappers add nothing useful. */
     private static String detail(Throwable why) {
         Throwable inner = why;
         for (Throwable next = inner.getCause(); next != null; next = next.getCause()) {

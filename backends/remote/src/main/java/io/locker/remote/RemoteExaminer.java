@@ -51,7 +51,7 @@ final class RemoteExaminer {
                 .toList();
     }
 
-    /** Lag is no finding: under load, a healthy follower is often a few entries behind. */
+    /** Lag is not reported: under load, a healthy follower is often a few entries behind. */
     private static void examineMembers(Health health, Checkup checkup) {
         List<String> failed = health.nodes().stream()
                 .filter(node -> node.member() || !health.serves())

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Locker's own server as a service: connections are streams of gRPC. */
+/** The connector to Locker's own server, whose connections are gRPC streams. */
 final class RemoteServiceConnector implements ServiceConnector {
     private static final Capabilities CAPABILITIES =
             Capabilities.ofMachine(Set.of(Capability.STORE_TIME, Capability.DURABLE));
@@ -20,7 +20,7 @@ final class RemoteServiceConnector implements ServiceConnector {
     private final RemoteChannelFactory network;
     private final LeaderFinder finder;
     private final Set<RemoteConnection> connections = ConcurrentHashMap.newKeySet();
-    /** The connection that showed at the start that somebody serves, for the first who wants one. */
+    /** The connection with which {@code open} found the leader, kept for the first caller that needs one. */
     private final AtomicReference<@Nullable RemoteConnection> spare = new AtomicReference<>();
 
     private volatile boolean closed;
@@ -34,7 +34,7 @@ final class RemoteServiceConnector implements ServiceConnector {
                         network, time, new KeepAliveTimeouts(timeout), location.token()));
     }
 
-    /** Opens the backend, and finds the node that serves, so that what is wrong is said at once. */
+    /** Opens the backend and finds the leader, so that a wrong address or login is reported immediately. */
     static RemoteServiceConnector open(RemoteAddress location, Duration timeout, TimeSource time) {
         RemoteServiceConnector service = new RemoteServiceConnector(location, timeout, time);
         boolean opened = false;

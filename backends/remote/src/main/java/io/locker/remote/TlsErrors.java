@@ -8,11 +8,11 @@ import java.util.Locale;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in our words why two did not trust each other. */
+/** Translates TLS handshake failures into clear messages. */
 final class TlsErrors {
     private TlsErrors() {}
 
-    /** Returns a sentence, from the innermost cause that says enough; null if it was something else. */
+    /** Returns a message for the innermost cause that is specific enough; null if the failure is not about TLS. */
     static @Nullable String sentence(Throwable why) {
         String sentence = null;
         for (Throwable cause = why; cause != null; cause = cause.getCause()) {

@@ -38,7 +38,7 @@ final class ClusterRolesTest {
     }
 
     @Test
-    void aMemberThatDoesNotVoteIsNotSaidToFollow() {
+    void aNonVotingMemberIsNotReportedAsAFollower() {
         assertThat(health(LEADER, node("b", "", 9, "")).unhealthy())
                 .extracting(Node::role)
                 .containsExactly(Role.NO_LEADER);

@@ -29,7 +29,7 @@ final class RemoteAddressTest {
     }
 
     @Test
-    void aTokenIsTakenAlongAndNotShown() {
+    void aTokenIsParsedAndNotPrinted() {
         RemoteAddress location = of("locker://one?token=geheim%2B");
 
         assertThat(location.token().text()).isEqualTo("geheim+");
@@ -60,7 +60,7 @@ final class RemoteAddressTest {
                 "locker://one?tokenFile=a%00|The address parameter is not a valid file path.",
                 "locker://one?token=a%0Ab|A token must consist of printable ASCII characters, without spaces.",
             })
-    void anAddressThatMakesNoSenseIsRefused(String address, String sentence) {
+    void anInvalidAddressIsRefused(String address, String sentence) {
         assertThatIllegalArgumentException().isThrownBy(() -> of(address)).withMessageStartingWith(sentence);
     }
 }

@@ -7,12 +7,12 @@ import io.locker.spi.HostPort;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which answers of Locker's server are waited for. */
+/** Tests which errors of Locker's server count as transient. */
 final class RemoteErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"UNAVAILABLE, true", "UNAUTHENTICATED, false", "PERMISSION_DENIED, false", "UNIMPLEMENTED, false"})
-    void onlyWhatMayPass(Status.Code code, boolean mayPass) {
+    void onlyTemporaryStatusCodesAreTransientFailures(Status.Code code, boolean mayPass) {
         HostPort node = new HostPort("localhost", 7420);
         Exception answer = code.toStatus().asRuntimeException();
 

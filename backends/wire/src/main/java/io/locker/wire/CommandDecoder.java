@@ -31,7 +31,7 @@ final class CommandDecoder {
         };
     }
 
-    /** Checks what the commands themselves do not. */
+    /** Validates a session id, which the commands themselves do not. */
     static String session(String session) {
         if (session.isEmpty() || session.length() > ClaimId.MAX_SESSION) {
             throw new IllegalArgumentException(

@@ -4,7 +4,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.wire.proto.Proto;
 
-/** Writes commands into a call; what is no business of a client's leaves the call without a kind, and is refused. */
+/** Encodes a command as a call. A command that clients may not send gets no kind, so that the server refuses it. */
 final class CommandEncoder implements Command.Handler<Proto.Call.Builder> {
     private final Proto.Call.Builder call;
 

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What calls and words are made of. */
+/** Converts the fields that calls and messages have in common. */
 final class CommonFieldCodec {
     /** No claim has this session, so the session is always written. */
     static final String NOBODY = "";
@@ -34,7 +34,7 @@ final class CommonFieldCodec {
         return new RequestId(request.getSession(), request.getNumber(), request.getDone());
     }
 
-    /** Leaves out the session of whoever asks. */
+    /** Encodes a claim id, omitting the session if it is the caller's own. */
     static Proto.ClaimId id(ClaimId id, String asking) {
         Proto.ClaimId.Builder out = Proto.ClaimId.newBuilder().setNumber(id.number());
         if (!id.session().equals(asking)) {
@@ -98,7 +98,7 @@ final class CommonFieldCodec {
                 together);
     }
 
-    /** Whole locks have one demand each, so that it need not be made anew. */
+    /** Decodes a demand. One without permits or a limit is a shared constant, which avoids an allocation. */
     private static Demand demand(Proto.Demand demand) {
         LockMode mode = mode(demand.getMode());
         return demand.getPermits() == 0 && demand.getLimit() == 0

@@ -10,7 +10,7 @@ import io.locker.wire.proto.Proto;
 import io.locker.wire.proto.Proto.Failed.Code;
 import java.util.Objects;
 
-/** Translates failures. Of one that only a client has, what it says about the lock is kept. */
+/** Translates failures. An exception that exists only in clients is encoded by what it implies for the lock. */
 final class FailureCodec {
     private FailureCodec() {}
 

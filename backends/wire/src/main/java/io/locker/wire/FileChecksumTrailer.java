@@ -18,8 +18,8 @@ import java.util.HexFormat;
  * digest of everything before that line.
  */
 public final class FileChecksumTrailer {
-    private static final String WORD = "sha256 ";
-    private static final int LENGTH = WORD.length() + 64 + 1;
+    private static final String PREFIX = "sha256 ";
+    private static final int LENGTH = PREFIX.length() + 64 + 1;
     private static final int CHUNK = 1 << 16;
 
     private final MessageDigest digest = sha256();
@@ -50,7 +50,7 @@ public final class FileChecksumTrailer {
      * @return its bytes, including the line terminator
      */
     public byte[] line() {
-        return (WORD + HexFormat.of().formatHex(digest.digest()) + '\n').getBytes(StandardCharsets.UTF_8);
+        return (PREFIX + HexFormat.of().formatHex(digest.digest()) + '\n').getBytes(StandardCharsets.UTF_8);
     }
 
     /**
@@ -67,13 +67,13 @@ public final class FileChecksumTrailer {
             if (length < 0) {
                 throw new ChecksumMismatchException(file);
             }
-            FileChecksumTrailer seal = new FileChecksumTrailer();
-            seal.addAll(Channels.newInputStream(channel), length);
+            FileChecksumTrailer trailer = new FileChecksumTrailer();
+            trailer.addAll(Channels.newInputStream(channel), length);
             ByteBuffer last = ByteBuffer.allocate(LENGTH);
             while (last.hasRemaining() && channel.read(last) >= 0) {
-                // until it is full
+                // read until the buffer is full
             }
-            if (!MessageDigest.isEqual(last.array(), seal.line())) {
+            if (!MessageDigest.isEqual(last.array(), trailer.line())) {
                 throw new ChecksumMismatchException(file);
             }
             return length;

@@ -23,8 +23,8 @@ public final class ServiceCallCodec {
             }
         } else if (call instanceof ServiceCall.ResumeSession resume) {
             out.setResume(Proto.Resume.newBuilder().setSession(resume.session()));
-        } else if (call instanceof ServiceCall.InspectLock look) {
-            out.setLook(Proto.Look.newBuilder().setLock(look.name().value()));
+        } else if (call instanceof ServiceCall.InspectLock inspect) {
+            out.setLook(Proto.Look.newBuilder().setLock(inspect.name().value()));
         } else if (call instanceof ServiceCall.ListNames list) {
             out.setListNames(Proto.ListNames.newBuilder()
                     .setPrefix(list.prefix())

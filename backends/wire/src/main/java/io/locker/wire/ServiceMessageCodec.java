@@ -16,12 +16,12 @@ public final class ServiceMessageCodec {
     /**
      * Encodes a message.
      *
-     * @param word the message
+     * @param message the message
      * @return the encoded message
      */
-    public static Proto.Word write(ServiceMessage word) {
+    public static Proto.Word write(ServiceMessage message) {
         Proto.Word.Builder out = Proto.Word.newBuilder();
-        if (word instanceof ServiceMessage.CommandExecuted replied) {
+        if (message instanceof ServiceMessage.CommandExecuted replied) {
             Proto.Replied.Builder inner =
                     Proto.Replied.newBuilder().setId(replied.id()).setReply(ReplyCodec.write(replied.reply()));
             LockDetails lock = replied.lock();
@@ -29,45 +29,45 @@ public final class ServiceMessageCodec {
                 inner.setLock(CommonFieldCodec.surroundings(lock));
             }
             out.setReplied(inner);
-        } else if (word instanceof ServiceMessage.SessionEvent happened) {
+        } else if (message instanceof ServiceMessage.SessionEvent happened) {
             Proto.Happened.Builder inner = Proto.Happened.newBuilder().setEvent(EventCodec.write(happened.event()));
             LockDetails lock = happened.lock();
             if (lock != null) {
                 inner.setLock(CommonFieldCodec.surroundings(lock));
             }
             out.setHappened(inner);
-        } else if (word instanceof ServiceMessage.ReleaseAccepted accepted) {
+        } else if (message instanceof ServiceMessage.ReleaseAccepted accepted) {
             out.setReleaseAccepted(Proto.ReleaseAccepted.newBuilder().setId(accepted.id()));
         } else {
-            writeSeldom(word, out);
+            writeSeldom(message, out);
         }
         return out.build();
     }
 
-    private static void writeSeldom(ServiceMessage word, Proto.Word.Builder out) {
-        if (word instanceof ServiceMessage.SessionResumed resumed) {
+    private static void writeSeldom(ServiceMessage message, Proto.Word.Builder out) {
+        if (message instanceof ServiceMessage.SessionResumed resumed) {
             Proto.Resumed.Builder inner =
                     Proto.Resumed.newBuilder().setId(resumed.id()).setAlive(resumed.alive());
             for (ClaimStatus standing : resumed.standings()) {
                 inner.addStandings(standing(standing));
             }
             out.setResumed(inner);
-        } else if (word instanceof ServiceMessage.LockInspected looked) {
+        } else if (message instanceof ServiceMessage.LockInspected looked) {
             out.setLooked(Proto.Looked.newBuilder()
                     .setId(looked.id())
                     .setDocument(looked.document())
                     .setWaiting(looked.waiting())
                     .setNow(looked.now()));
-        } else if (word instanceof ServiceMessage.NamesListed listed) {
+        } else if (message instanceof ServiceMessage.NamesListed listed) {
             Proto.Listed.Builder inner = Proto.Listed.newBuilder().setId(listed.id());
             for (LockName name : listed.names()) {
                 inner.addNames(name.value());
             }
             out.setListed(inner);
-        } else if (word instanceof ServiceMessage.Failed failed) {
+        } else if (message instanceof ServiceMessage.Failed failed) {
             out.setFailed(FailureCodec.write(failed.id(), failed.why()));
         } else {
-            throw new IllegalArgumentException("The message cannot be encoded. word=" + word);
+            throw new IllegalArgumentException("The message cannot be encoded. word=" + message);
         }
     }
 
@@ -86,32 +86,33 @@ public final class ServiceMessageCodec {
     /**
      * Decodes a message.
      *
-     * @param word the received message
+     * @param message the received message
      * @return the decoded message; null for a welcome, and for a kind that this version does not support
      * @throws IllegalArgumentException if the message is invalid, or has a reply or an event that this version does not
      *     support
      */
-    public static @Nullable ServiceMessage read(Proto.Word word) {
-        return switch (word.getKindCase()) {
+    public static @Nullable ServiceMessage read(Proto.Word message) {
+        return switch (message.getKindCase()) {
             case REPLIED -> {
-                Proto.Replied replied = word.getReplied();
+                Proto.Replied replied = message.getReplied();
                 yield new ServiceMessage.CommandExecuted(
                         replied.getId(),
                         ReplyCodec.read(replied.getReply()),
                         replied.hasLock() ? CommonFieldCodec.surroundings(replied.getLock()) : null);
             }
             case HAPPENED -> {
-                Proto.Happened happened = word.getHappened();
+                Proto.Happened happened = message.getHappened();
                 yield new ServiceMessage.SessionEvent(
                         EventCodec.read(happened.getEvent()),
                         happened.hasLock() ? CommonFieldCodec.surroundings(happened.getLock()) : null);
             }
             case RELEASE_ACCEPTED ->
-                new ServiceMessage.ReleaseAccepted(word.getReleaseAccepted().getId());
-            case RESUMED -> resumed(word.getResumed());
-            case LOOKED -> looked(word.getLooked());
-            case LISTED -> listed(word.getListed());
-            case FAILED -> new ServiceMessage.Failed(word.getFailed().getId(), FailureCodec.read(word.getFailed()));
+                new ServiceMessage.ReleaseAccepted(message.getReleaseAccepted().getId());
+            case RESUMED -> resumed(message.getResumed());
+            case LOOKED -> looked(message.getLooked());
+            case LISTED -> listed(message.getListed());
+            case FAILED ->
+                new ServiceMessage.Failed(message.getFailed().getId(), FailureCodec.read(message.getFailed()));
             case WELCOME, KIND_NOT_SET -> null;
         };
     }

@@ -3,7 +3,7 @@ package io.locker.wire;
 import java.util.Arrays;
 import java.util.Random;
 
-/** Changes bytes, cuts them off, puts others in, from a seed. */
+/** Changes, truncates and inserts bytes at random, from a seed. */
 final class ByteCorruptor {
     private final Random random;
 

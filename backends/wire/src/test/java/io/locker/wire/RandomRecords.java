@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes records of any kind with anything in them, from a seed: so that a kind that is new is made too. */
+/** Generates records of any type with random contents from a seed, so that new types are covered automatically. */
 final class RandomRecords {
     private static final String LETTERS = "abcXYZ019 /=\"\\äß→字\n\t";
 
@@ -35,7 +35,7 @@ final class RandomRecords {
         random = new Random(seed);
     }
 
-    /** Returns all records that are a kind of a sealed type. */
+    /** Returns all record classes that implement a sealed type. */
     static List<Class<?>> kinds(Class<?> sealed) {
         return Stream.of(sealed.getPermittedSubclasses())
                 .flatMap(kind -> kind.isSealed() ? kinds(kind).stream() : Stream.of(kind))
@@ -52,7 +52,7 @@ final class RandomRecords {
                 if (!(e.getCause() instanceof IllegalArgumentException)) {
                     throw new IllegalStateException(e);
                 }
-                // The parts did not fit together.
+                // The random components were not a valid combination.
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }
@@ -153,7 +153,7 @@ final class RandomRecords {
         };
     }
 
-    /** Of any magnitude, greater than 0. */
+    /** Returns a positive number of random magnitude. */
     private long number() {
         return 1 + (random.nextLong() >>> (1 + random.nextInt(62)));
     }

@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What is said on the wire is what was meant. */
+/** Tests that the wire format preserves every value. */
 class WireCodecTest {
     private static final int TIMES = 300;
 
-    /** What only those who run the log may say. */
+    /** The commands that only the server may issue. */
     private static final Set<Class<?>> NO_BUSINESS_OF_A_CLIENT =
             Set.of(Command.ExpireSession.class, Command.NewTerm.class, Command.Tick.class, Command.RaiseTokens.class);
 
@@ -53,7 +53,7 @@ class WireCodecTest {
 
     @ParameterizedTest
     @MethodSource("commands")
-    void everyCommandOfAClientComesThrough(Class<?> kind) {
+    void everyClientCommandSurvivesARoundTrip(Class<?> kind) {
         for (int i = 1; i <= TIMES; i++) {
             ServiceCall call = new ServiceCall.ExecuteCommand(i, (Command) samples.make(kind));
             Proto.Call written = ServiceCallCodec.write(call);
@@ -70,7 +70,7 @@ class WireCodecTest {
 
     @ParameterizedTest
     @MethodSource("calls")
-    void everyOtherCallComesThrough(Class<?> kind) {
+    void everyOtherCallSurvivesARoundTrip(Class<?> kind) {
         for (int i = 0; i < TIMES; i++) {
             ServiceCall call = (ServiceCall) samples.make(kind);
 
@@ -81,34 +81,34 @@ class WireCodecTest {
 
     @ParameterizedTest
     @MethodSource("words")
-    void everyWordComesThrough(Class<?> kind) {
+    void everyMessageSurvivesARoundTrip(Class<?> kind) {
         for (int i = 0; i < TIMES; i++) {
-            ServiceMessage word = (ServiceMessage) samples.make(kind);
+            ServiceMessage message = (ServiceMessage) samples.make(kind);
 
-            assertThat(ServiceMessageCodec.read(through(ServiceMessageCodec.write(word))))
-                    .isEqualTo(word);
+            assertThat(ServiceMessageCodec.read(through(ServiceMessageCodec.write(message))))
+                    .isEqualTo(message);
         }
     }
 
     @ParameterizedTest
     @MethodSource("replies")
-    void everyReplyComesThrough(Class<?> kind) {
+    void everyReplySurvivesARoundTrip(Class<?> kind) {
         for (int i = 0; i < TIMES; i++) {
-            ServiceMessage word = new ServiceMessage.CommandExecuted(i, (Reply) samples.make(kind), null);
+            ServiceMessage message = new ServiceMessage.CommandExecuted(i, (Reply) samples.make(kind), null);
 
-            assertThat(ServiceMessageCodec.read(through(ServiceMessageCodec.write(word))))
-                    .isEqualTo(word);
+            assertThat(ServiceMessageCodec.read(through(ServiceMessageCodec.write(message))))
+                    .isEqualTo(message);
         }
     }
 
     @ParameterizedTest
     @MethodSource("events")
-    void everyEventComesThrough(Class<?> kind) {
+    void everyEventSurvivesARoundTrip(Class<?> kind) {
         for (int i = 0; i < TIMES; i++) {
-            ServiceMessage word = new ServiceMessage.SessionEvent((Event) samples.make(kind), null);
+            ServiceMessage message = new ServiceMessage.SessionEvent((Event) samples.make(kind), null);
 
-            assertThat(ServiceMessageCodec.read(through(ServiceMessageCodec.write(word))))
-                    .isEqualTo(word);
+            assertThat(ServiceMessageCodec.read(through(ServiceMessageCodec.write(message))))
+                    .isEqualTo(message);
         }
     }
 
@@ -120,7 +120,7 @@ class WireCodecTest {
     }
 
     @Test
-    void everyFailureComesThrough() {
+    void everyFailureSurvivesARoundTrip() {
         IntStream.range(0, 5).mapToObj(samples::failure).forEach(why -> {
             ServiceMessage.Failed read = failed(through(ServiceMessageCodec.write(new ServiceMessage.Failed(7, why))));
 
@@ -133,16 +133,16 @@ class WireCodecTest {
     }
 
     @Test
-    void aFailureOfAnUnknownKindLeavesTheOutcomeOpen() {
-        Proto.Word word = Proto.Word.newBuilder()
+    void aFailureOfAnUnknownKindLeavesTheOutcomeUnknown() {
+        Proto.Word message = Proto.Word.newBuilder()
                 .setFailed(Proto.Failed.newBuilder().setId(3).setCodeValue(77).setMessage("New."))
                 .build();
 
-        assertThat(failed(word).why().effect()).isEqualTo(LockException.Effect.UNKNOWN);
+        assertThat(failed(message).why().effect()).isEqualTo(LockException.Effect.UNKNOWN);
     }
 
-    private static ServiceMessage.Failed failed(Proto.Word word) {
-        if (ServiceMessageCodec.read(word) instanceof ServiceMessage.Failed failed) {
+    private static ServiceMessage.Failed failed(Proto.Word message) {
+        if (ServiceMessageCodec.read(message) instanceof ServiceMessage.Failed failed) {
             return failed;
         }
         throw new AssertionError("It is no failure.");
@@ -156,9 +156,9 @@ class WireCodecTest {
         }
     }
 
-    private static Proto.Word through(Proto.Word word) {
+    private static Proto.Word through(Proto.Word message) {
         try {
-            return Proto.Word.parseFrom(word.toByteArray());
+            return Proto.Word.parseFrom(message.toByteArray());
         } catch (InvalidProtocolBufferException e) {
             throw new AssertionError(e);
         }
@@ -188,7 +188,7 @@ class WireCodecTest {
         }
 
         @Test
-        void aCallThatIsGoodIsRead() {
+        void aValidCallIsDecoded() {
             assertThat(ServiceCallCodec.read(acquire(claim()).build())).isInstanceOf(ServiceCall.ExecuteCommand.class);
         }
 
@@ -198,7 +198,7 @@ class WireCodecTest {
         }
 
         @Test
-        void aPartThatIsMissingIsNamed() {
+        void aMissingFieldIsNamedInTheError() {
             Proto.Acquire nothing = Proto.Acquire.getDefaultInstance();
             refused(Proto.Call.newBuilder().setAcquire(nothing), "A session id must have 1 to 128 characters.");
             refused(acquire(Proto.Claim.newBuilder()), "The number of a claim must be greater than 0.");
@@ -212,7 +212,7 @@ class WireCodecTest {
         }
 
         @Test
-        void aDemandThatCannotBeIsRefused() {
+        void anInvalidDemandIsRefused() {
             refused(acquire(claim().setDemand(demand(2, 0, 0))), "Permits require a limit.");
             refused(
                     acquire(claim().setDemand(demand(3, 2, 2))),
@@ -265,18 +265,18 @@ class WireCodecTest {
         }
 
         @Test
-        void aWordOfANewKindIsPassedOver() {
+        void aMessageOfAnUnknownKindIsSkipped() {
             assertThat(ServiceMessageCodec.read(Proto.Word.getDefaultInstance()))
                     .isNull();
         }
 
         @Test
-        void aReplyOfANewKindIsRefused() {
-            Proto.Word word = Proto.Word.newBuilder()
+        void aReplyOfAnUnknownKindIsRefused() {
+            Proto.Word message = Proto.Word.newBuilder()
                     .setReplied(Proto.Replied.newBuilder().setId(1))
                     .build();
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> ServiceMessageCodec.read(word))
+                    .isThrownBy(() -> ServiceMessageCodec.read(message))
                     .withMessage("This version of Locker does not support this type of reply.");
         }
     }
@@ -285,7 +285,7 @@ class WireCodecTest {
     class OfDamage {
         private static final int ROUNDS = 8_000;
 
-        /** Either what comes can be read, or it is said in a sentence that it cannot. */
+        /** Each damaged call is either decoded, or refused with a clear message. */
         @Test
         void damagedCallsAreReadOrRefused() {
             List<Class<?>> kinds = RandomRecords.kinds(Command.class);
@@ -299,7 +299,7 @@ class WireCodecTest {
                     assertThat(ServiceCallCodec.read(through(ServiceCallCodec.write(read))))
                             .isEqualTo(read);
                 } catch (InvalidProtocolBufferException e) {
-                    // The library says what is wrong.
+                    // Protobuf itself has rejected the bytes.
                 } catch (IllegalArgumentException e) {
                     assertThat(e).hasMessageMatching("(?s)[A-Z].*\\..*");
                 }
@@ -307,17 +307,17 @@ class WireCodecTest {
         }
 
         @Test
-        void damagedWordsAreReadOrRefused() {
+        void damagedMessagesAreReadOrRefused() {
             List<Class<?>> kinds = RandomRecords.kinds(ServiceMessage.class);
             ByteCorruptor damage = new ByteCorruptor(6);
             for (int i = 0; i < ROUNDS; i++) {
-                ServiceMessage word = (ServiceMessage) samples.make(kinds.get(i % kinds.size()));
-                byte[] bytes = damage.done(ServiceMessageCodec.write(word).toByteArray());
+                ServiceMessage message = (ServiceMessage) samples.make(kinds.get(i % kinds.size()));
+                byte[] bytes = damage.done(ServiceMessageCodec.write(message).toByteArray());
                 try {
                     ServiceMessage read = ServiceMessageCodec.read(Proto.Word.parseFrom(bytes));
                     assertThat(read == null || read.toString().length() > 0).isTrue();
                 } catch (InvalidProtocolBufferException e) {
-                    // The library says what is wrong.
+                    // Protobuf itself has rejected the bytes.
                 } catch (IllegalArgumentException e) {
                     assertThat(e).hasMessageMatching("(?s)[A-Z].*\\..*");
                 }
@@ -325,12 +325,12 @@ class WireCodecTest {
         }
 
         @Test
-        void namesAreCheckedAlsoWhereTheServiceSaysThem() {
-            Proto.Word word = Proto.Word.newBuilder()
+        void lockNamesFromTheServerAreValidatedToo() {
+            Proto.Word message = Proto.Word.newBuilder()
                     .setListed(Proto.Listed.newBuilder().setId(1).addNames(" a"))
                     .build();
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> ServiceMessageCodec.read(word))
+                    .isThrownBy(() -> ServiceMessageCodec.read(message))
                     .withMessageStartingWith("A lock name must not begin or end with white space.");
         }
     }

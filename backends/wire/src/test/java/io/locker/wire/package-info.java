@@ -1,4 +1,4 @@
-/** Tests of what is said on the wire. */
+/** Tests of the wire format. */
 @NullMarked
 package io.locker.wire;
 

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * The znode of a lock with its children, as seen at one moment.
  *
  * <p>Its data is the name of its marker and, after a line end, the document. The marker is an empty child with a random
- * name, and every conditional write demands it: the version alone would not do, because it begins at 0 again when a
+ * name, and every conditional write requires it: the version alone is not enough, because it begins at 0 again when a
  * znode is deleted and created. All other children are the inbox.
  *
  * @param marker the name of the marker; empty if the znode does not exist
  * @param version the version of its data
  * @param lastZxid the last change of its data or its children
- * @param record what it means
+ * @param record the decoded record
  */
 record LockZnode(String marker, int version, long lastZxid, LockRecord record) {
     static final LockZnode ABSENT = absent(0);
@@ -65,7 +65,10 @@ record LockZnode(String marker, int version, long lastZxid, LockRecord record) {
         return "m-" + UUID.randomUUID();
     }
 
-    /** ZooKeeper appends a sequence number. That begins again with each znode, so the rest is random. */
+    /**
+     * Returns a prefix for a request's znode. It is random, because the sequence number that ZooKeeper appends restarts
+     * with each lock znode.
+     */
     static String newRequestPrefix() {
         return "r-" + UUID.randomUUID() + "-";
     }

@@ -52,7 +52,7 @@ final class LockZnodeReader {
         latest.clear();
     }
 
-    /** The reads that show a lock. */
+    /** Returns the operations that read a lock. */
     static List<Op> reads(String path) {
         return List.of(Op.getData(path), Op.getChildren(path));
     }

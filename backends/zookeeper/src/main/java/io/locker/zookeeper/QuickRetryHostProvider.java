@@ -36,9 +36,9 @@ final class QuickRetryHostProvider implements HostProvider {
     }
 
     /**
-     * The client waits for a handshake for the session timeout divided by this, and uses it for nothing else. It asks
-     * before it starts, to divide the timeout that it requests. It asks again after each handshake, to divide the
-     * timeout that was granted, of which the first divisor could leave next to nothing.
+     * Returns the number by which the client divides the session timeout to get its handshake timeout; it uses the
+     * value for nothing else. The client calls this before it starts, for the timeout that it requests, and again after
+     * each handshake, for the timeout that was granted. The first divisor could leave almost nothing of the latter.
      */
     @Override
     public int size() {

@@ -63,7 +63,7 @@ final class ZooKeeperBackend implements StoreBackend {
         connection.onConnected(() -> inBackground(() -> wakeUps.resubscribe(connection.client(connection.deadline()))));
     }
 
-    /** Connects and creates the root, so that a wrong address or login is told at once. */
+    /** Connects and creates the root, so that a wrong address or login is reported immediately. */
     static StoreBackend open(ZooKeeperAddress address, Duration timeout, TimeSource time) {
         ZooKeeperBackend backend = new ZooKeeperBackend(address, timeout, time);
         try {
@@ -99,11 +99,11 @@ final class ZooKeeperBackend implements StoreBackend {
                 try {
                     task.run();
                 } catch (BackendUnavailableException e) {
-                    // The next sweep, or the next connect, does it again.
+                    // The next sweep or the next connect retries.
                 }
             });
         } catch (RejectedExecutionException closed) {
-            // Nobody listens any more.
+            // The backend has been closed.
         }
     }
 

@@ -4,11 +4,11 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import org.apache.zookeeper.KeeperException.Code;
 
-/** Turns ZooKeeper's error codes into sentences that tell what is known and what to do. */
+/** Turns ZooKeeper's error codes into exceptions that say what is known and what to do. */
 final class ZooKeeperErrors {
     private ZooKeeperErrors() {}
 
-    /** Whether the code leaves open if the request was carried out. */
+    /** Returns whether the code leaves it unknown if the request was executed. */
     static boolean isUnanswered(Code code) {
         return switch (code) {
             case CONNECTIONLOSS, SESSIONEXPIRED, SESSIONMOVED, OPERATIONTIMEOUT, REQUESTTIMEOUT -> true;
@@ -57,7 +57,7 @@ final class ZooKeeperErrors {
         return new BackendUnavailableException(passing + fields, null);
     }
 
-    /** ZooKeeper's client tells the reason only to its log. */
+    /** Returns the exception for an unreachable ensemble. ZooKeeper's client reports the reason only in its log. */
     static BackendUnavailableException unreachable(ZooKeeperAddress address) {
         String sentence = address.tls() == null
                 ? "ZooKeeper cannot be reached, or has no leader."

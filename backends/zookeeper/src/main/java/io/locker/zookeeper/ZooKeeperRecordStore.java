@@ -152,7 +152,7 @@ final class ZooKeeperRecordStore {
                     Stat stat = commit.stat(ops.size() - 1);
                     Set<InboxEntry> inbox = new LinkedHashSet<>(old.inboxAfter(swap));
                     if (stat.getNumChildren() != inbox.size() + 1) {
-                        // A request that is gone again by now was seen by the later swap that took it.
+                        // A request that no longer exists was seen by the later swap that took it.
                         inbox.addAll(reader.readAfter(commit, path, List.of(), deadline)
                                 .record()
                                 .inbox());

@@ -44,7 +44,7 @@ final class ZooKeeperRoot {
         long generation = connection.generation(deadline);
         if (generation != checkedGeneration) {
             createMissing(deadline);
-            // Reveals a fallen zxid before a lock is written with it.
+            // Detects a zxid that has gone backwards before a lock is written with it.
             ZooKeeperTxnBatcher.Commit unused = transactions.barrier(deadline);
             reader.forgetAll();
             checkedGeneration = generation;

@@ -120,7 +120,10 @@ final class ZooKeeperSessions implements StoreSessions {
         wakeUps.unsubscribe(session);
     }
 
-    /** Only reads while all suspects look alive. A death is confirmed behind a write, never by an estimated time. */
+    /**
+     * Only reads while all suspects look alive. An expiry is confirmed by a read after a write, never by an estimated
+     * time.
+     */
     @Override
     public Set<String> bury(Set<String> suspects) {
         if (suspects.isEmpty()) {
@@ -192,7 +195,10 @@ final class ZooKeeperSessions implements StoreSessions {
         return Long.parseLong(parts.group(1));
     }
 
-    /** Deletes expired sessions that nobody asks about because they hold nothing. A client without a session rests. */
+    /**
+     * Deletes expired sessions that nobody asks about because they hold nothing. A client without a session does not
+     * sweep.
+     */
     void sweep() {
         if (!heartbeats.isEmpty()) {
             List<String> others = new ArrayList<>(connection.children(layout.sessions(), connection.deadline()));

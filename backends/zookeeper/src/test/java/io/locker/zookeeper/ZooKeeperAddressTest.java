@@ -27,7 +27,7 @@ final class ZooKeeperAddressTest {
     }
 
     @Test
-    void aLoginClosesTheZnodesToOthersUnlessToldOtherwise() {
+    void aLoginRestrictsTheZnodesUnlessTheAclIsOpen() {
         assertThat(parse("zookeeper://me:a%40b@one").login())
                 .isEqualTo(new ZooKeeperAddress.Login(new Credentials("me", "a@b"), null, true));
         assertThat(parse("zookeeper://one?sasl=Client").login().creatorOnly()).isTrue();

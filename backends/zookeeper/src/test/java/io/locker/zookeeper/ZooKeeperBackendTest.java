@@ -45,7 +45,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What only ZooKeeper can get wrong. */
+/** Tests the behaviour that is specific to ZooKeeper. */
 @Execution(ExecutionMode.CONCURRENT)
 final class ZooKeeperBackendTest {
     private static final LockName NAME = new LockName("orders");
@@ -65,7 +65,7 @@ final class ZooKeeperBackendTest {
     }
 
     @Test
-    void clientsThatTookTurnsLeaveNoZnodes() throws Exception {
+    void clientsLeaveNoZnodesAfterAHandOver() throws Exception {
         ZooKeeperTestStore.takeTurns(place.address());
 
         Await.until("nothing is left", () -> place.leftovers().isEmpty());
@@ -85,7 +85,7 @@ final class ZooKeeperBackendTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aRememberedVersionDoesNotFitAZnodeCreatedAgain(boolean removes) {
+    void aCachedVersionDoesNotMatchARecreatedZnode(boolean removes) {
         long old = swap(store, 0, "mine").record().revision();
         try (StoreBackend other = place.open()) {
             swap(other, old, null);
@@ -212,7 +212,7 @@ final class ZooKeeperBackendTest {
     }
 
     @Test
-    void aSilentMemberIsPassedOverHoweverLongTheSessionTimeout() throws Exception {
+    void aSilentMemberIsSkippedHoweverLongTheSessionTimeout() throws Exception {
         int healthy = TestServers.shared(ZooKeeperLaunchConfig.PLAIN).port();
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 FaultProxy one = new FaultProxy(silent.getLocalPort());
@@ -233,7 +233,7 @@ final class ZooKeeperBackendTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsToldAtTheOpening() {
+    void anUnreachableServerIsReportedWhenOpening() {
         String nobody = "zookeeper://127.0.0.1:" + TestServers.freePort();
 
         assertThatThrownBy(() -> ZooKeeperTestStore.open(nobody, Duration.ofSeconds(1)))

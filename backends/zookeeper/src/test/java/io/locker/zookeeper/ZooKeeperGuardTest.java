@@ -46,7 +46,7 @@ final class ZooKeeperGuardTest {
     }
 
     @Test
-    void anEarlierHolderChangesNothingOnceALaterOneHasCome() throws Exception {
+    void aStaleHolderCannotWriteAfterALaterOne() throws Exception {
         write(9_999);
         write(9_999);
         guard.show(offer(10_000));
@@ -60,7 +60,7 @@ final class ZooKeeperGuardTest {
     }
 
     @Test
-    void theFailureOfAnOperationIsTheCallersAndRaisesNoToken() throws Exception {
+    void aFailedOperationIsRethrownAndDoesNotRaiseTheToken() throws Exception {
         assertThatThrownBy(() -> guard.multi(offer(3_000), List.of(Op.delete(place.path() + "/none", -1))))
                 .isInstanceOf(KeeperException.NoNodeException.class);
 
@@ -68,7 +68,7 @@ final class ZooKeeperGuardTest {
     }
 
     @Test
-    void writersThatRaceGetInOnlyInTheOrderOfTheirTokens() throws Exception {
+    void racingWritersSucceedOnlyInTokenOrder() throws Exception {
         Map<Integer, Long> tokensByVersion = new ConcurrentHashMap<>();
         List<Callable<Boolean>> writers = new ArrayList<>();
         for (int i = 0; i < 200; i++) {

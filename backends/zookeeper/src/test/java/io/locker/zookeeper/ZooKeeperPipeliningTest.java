@@ -23,7 +23,7 @@ import org.apache.zookeeper.data.ACL;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Reads that are sent behind a write, without waiting for its answer. */
+/** Tests reads that are sent right after a write, without waiting for its response. */
 final class ZooKeeperPipeliningTest {
     private static final LockName NAME = new LockName("orders");
 
@@ -51,7 +51,7 @@ final class ZooKeeperPipeliningTest {
     }
 
     @Test
-    void eachPostOfABatchThatWasRolledBackSeesItself() throws Exception {
+    void eachPostOfARolledBackBatchSeesItsOwnRequest() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try {
             List<Future<LockRecord>> posts = new ArrayList<>();
@@ -73,7 +73,7 @@ final class ZooKeeperPipeliningTest {
     }
 
     @Test
-    void aLockThatMayNotBeReadIsNotTakenForAbsent() throws Exception {
+    void anUnreadableLockIsNotTreatedAsAbsent() throws Exception {
         store.post(NAME, List.of("claim"), Set.of());
         List<ACL> writeOnly = new ArrayList<>(List.of(new ACL(ZooDefs.Perms.WRITE, ZooDefs.Ids.ANYONE_ID_UNSAFE)));
         place.client().setACL(place.path() + "/locks/orders", writeOnly, ZnodeLayout.ANY_VERSION);

@@ -27,7 +27,7 @@ final class ZooKeeperSecurityTest {
     private static final String JAAS = "java.security.auth.login.config";
 
     @Test
-    void onlyTheUserWhoCreatedTheRootGetsIn(@TempDir Path folder) throws Exception {
+    void onlyTheUserWhoCreatedTheRootHasAccess(@TempDir Path folder) throws Exception {
         String address = TestServers.shared(ZooKeeperLaunchConfig.PLAIN).url() + "/" + UUID.randomUUID();
 
         ZooKeeperTestStore.takeTurns(address.replace("://", "://app:secret@"));

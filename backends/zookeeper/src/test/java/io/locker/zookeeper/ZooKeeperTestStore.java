@@ -31,7 +31,7 @@ import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooKeeper;
 import org.assertj.core.api.AbstractThrowableAssert;
 
-/** A path of its own on a server: what one test has of it. */
+/** One test's own root path on a server. */
 final class ZooKeeperTestStore implements StoreSubject {
     static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -129,7 +129,7 @@ final class ZooKeeperTestStore implements StoreSubject {
                 ZooKeeperLaunchConfig::leads);
     }
 
-    /** A plain client to look into the server with. */
+    /** Returns a plain ZooKeeper client for inspecting the server. */
     ZooKeeper client() {
         return console.client(console.deadline());
     }

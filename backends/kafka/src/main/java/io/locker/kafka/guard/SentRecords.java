@@ -17,7 +17,7 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of one transaction, and whether Kafka took them all. The commit cannot be left to find that out:
+ * The records of one transaction, and whether Kafka accepted them all. The commit alone cannot establish that:
  *
  * <ul>
  *   <li>A producer looks for unsent records and then for a commit, without a lock around both. A commit that comes in
@@ -33,7 +33,7 @@ final class SentRecords<K, V> {
         this.producer = producer;
     }
 
-    /** The wait for acknowledgements ran out, and the producer is closed. */
+    /** Thrown if the wait for acknowledgements timed out; the producer has then been closed. */
     static final class NotAcknowledgedException extends KafkaException {
         private static final long serialVersionUID = 1L;
 
@@ -95,7 +95,7 @@ final class SentRecords<K, V> {
         }
     }
 
-    /** Closing waits for the network thread, which the thread of the timers must not. */
+    /** Closes the producer on another thread, because closing blocks and the timer thread must not. */
     private void closeInBackground() {
         DaemonThreads.start("locker-kafka-guard-close", () -> producer.close(Duration.ZERO));
     }

@@ -47,7 +47,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     private final Duration timeout;
     private final TimeSource time;
 
-    /** A producer that is closed without waiting: what it has not committed is to be aborted. */
+    /** A producer that is closed without waiting, because its uncommitted records are to be aborted anyway. */
     private record InitializedProducer<K, V>(Producer<K, V> producer) implements AutoCloseable {
         @Override
         public void close() {
@@ -112,7 +112,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     public interface Producers<K, V> {
 
         /**
-         * Makes a producer.
+         * Creates a producer.
          *
          * @return a new producer with the {@code transactional.id} of the lock, not initialized; the guard closes it
          */
@@ -129,10 +129,10 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     public interface Sending<K, V> {
 
         /**
-         * Sends. It may be called again, if the transaction was shut out although the hold is still good.
+         * Sends the records. May be called again if the producer was fenced although the hold is still valid.
          *
-         * @param producer what to send with; begins and ends no transactions here
-         * @throws Exception whatever goes wrong; the transaction is aborted, and it is passed on
+         * @param producer the producer; the callback must not begin or end transactions
+         * @throws Exception if sending fails; the transaction is aborted, and the exception is propagated
          */
         void send(Producer<K, V> producer) throws Exception;
     }
@@ -155,7 +155,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     public void write(Sending<K, V> sending) throws Exception {
         AtomicReference<@Nullable TransactionTimeoutException> timedOut = new AtomicReference<>();
         writer.write(claimed -> {
-            // Thrown only after the lock was read again: a holder that was paused must hear that it lost the lock.
+            // Thrown only after the lock was read again: a holder that was paused must learn that it lost the lock.
             TransactionTimeoutException earlier = timedOut.get();
             if (earlier != null) {
                 throw earlier;
@@ -176,7 +176,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
         });
     }
 
-    /** Does all that comes before the commit. If this fails, nothing is committed, and sending again is safe. */
+    /** Performs all steps before the commit. If this fails, nothing is committed, and sending again is safe. */
     private void send(Producer<K, V> producer, Sending<K, V> sending) throws Exception {
         try {
             producer.beginTransaction();
@@ -217,7 +217,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
         }
     }
 
-    /** Kafka 4 may answer a transaction that it has aborted with an invalid state. */
+    /** Kafka 4 may report an invalid state for a transaction that it has aborted. */
     private boolean timedOut(Exception failure, Duration took) {
         return took.compareTo(timeout) >= 0
                 && (shutsOut(failure)
@@ -225,7 +225,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
                         || failure instanceof SentRecords.NotAcknowledgedException);
     }
 
-    /** A producer that was shut out may say so only as the reason why it is of no use any more. */
+    /** Returns whether the producer was fenced, which it may report only as the cause of a later failure. */
     private static boolean shutsOut(Throwable failure) {
         return isCausedBy(failure, ProducerFencedException.class)
                 || isCausedBy(failure, InvalidProducerEpochException.class);
@@ -244,7 +244,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
         try {
             producer.abortTransaction();
         } catch (RuntimeException e) {
-            // A producer that has failed for good throws the same exception again.
+            // A producer that has failed permanently throws the same exception again.
             if (!e.equals(why)) {
                 why.addSuppressed(e);
             }

@@ -84,7 +84,7 @@ final class TransactionFlushTest {
     }
 
     @Test
-    void aRefusedRecordIsToldToItsCallbackAndNotCommitted() {
+    void aRefusedRecordIsReportedToItsCallbackAndNotCommitted() {
         RuntimeException refusal = new RecordTooLargeException("too large");
         List<Exception> told = new ArrayList<>();
 

@@ -48,7 +48,7 @@ final class TransactionTimeoutTest {
         locker.close();
     }
 
-    /** Shuts the producer out after that time. It notices that as it sends more, or else at the commit. */
+    /** Fences the producer after the given time. It notices at its next send, or else at the commit. */
     private void writeAndBeFenced(Duration after, boolean sendsMore, Runnable meanwhile) throws Exception {
         Deque<MockProducer<String, String>> made = new ArrayDeque<>();
         TransactionalGuard.Producers<String, String> producers = () -> {
@@ -71,21 +71,21 @@ final class TransactionTimeoutTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void oneThatTookTooLongIsToldSoAndNotRepeated(boolean sendsMore) {
+    void aTimedOutTransactionIsReportedAndNotRetried(boolean sendsMore) {
         assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT, sendsMore, () -> {}))
                 .isInstanceOf(TransactionTimeoutException.class);
         assertThat(tries).hasValue(1);
     }
 
     @Test
-    void oneThatWasShutOutInTimeIsRepeated() {
+    void aTransactionFencedBeforeItsTimeoutIsRetried() {
         assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT.minusMillis(1), true, () -> {}))
                 .isInstanceOf(ClaimLostException.class);
         assertThat(tries).hasValue(5);
     }
 
     @Test
-    void oneThatWasShutOutAtItsCommitIsNotRepeated() {
+    void aTransactionFencedAtItsCommitIsNotRetried() {
         assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT.minusMillis(1), false, () -> {}))
                 .isExactlyInstanceOf(KafkaException.class)
                 .hasMessageContaining("may have been committed");
@@ -94,12 +94,12 @@ final class TransactionTimeoutTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aLostLockIsToldRatherThanTheTime(boolean sendsMore) {
+    void aLostLockIsReportedInPreferenceToTheTimeout(boolean sendsMore) {
         assertThatThrownBy(() -> writeAndBeFenced(TIMEOUT, sendsMore, () -> lock.breakHolds("test")))
                 .isInstanceOf(LockLostException.class);
     }
 
-    /** A broker looks for such transactions every ten seconds. */
+    /** A broker checks for timed-out transactions every ten seconds. */
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

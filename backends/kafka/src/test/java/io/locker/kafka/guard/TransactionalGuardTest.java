@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Transactions that a late holder cannot complete. */
+/** Tests that a stale holder cannot commit a transaction. */
 @Timeout(180)
 final class TransactionalGuardTest {
     private static final AtomicLong TOPICS = new AtomicLong(System.currentTimeMillis());
@@ -82,7 +82,7 @@ final class TransactionalGuardTest {
         Future<RecordMetadata> unused = producer.send(new ProducerRecord<>(topic, value));
     }
 
-    /** What readers see, once there are so many: a commit is told before all partitions know of it. */
+    /** Waits for the given number of committed records, because a commit returns before all partitions know of it. */
     private List<String> committed(int count) {
         Await.until("committed=" + count, () -> committed().size() >= count);
         return committed();
@@ -106,7 +106,7 @@ final class TransactionalGuardTest {
     }
 
     @Test
-    void aHolderWritesAsOftenAsItLikes() throws Exception {
+    void aHolderCanWriteRepeatedly() throws Exception {
         try (Hold hold = lock.acquire();
                 TransactionalGuard<String, String> guard = guard(lock, hold)) {
             guard.write(sends("1"));
@@ -116,7 +116,7 @@ final class TransactionalGuardTest {
     }
 
     @Test
-    void aLateHolderIsFoundOutAndTheRightfulOneGoesOn() throws Exception {
+    void aStaleHolderIsDetectedAndTheCurrentOneContinues() throws Exception {
         Hold late = lock.acquire();
         same.breakHolds("test");
         try (TransactionalGuard<String, String> guardOfLate = guard(lock, late);
@@ -132,7 +132,7 @@ final class TransactionalGuardTest {
     }
 
     @Test
-    void aHolderThatWasShutOutBetweenWritesSendsAgain() throws Exception {
+    void aHolderThatWasFencedBetweenWritesSendsAgain() throws Exception {
         try (Hold hold = lock.acquire();
                 TransactionalGuard<String, String> guard = guard(lock, hold)) {
             guard.write(sends("1"));
@@ -146,7 +146,7 @@ final class TransactionalGuardTest {
     }
 
     @Test
-    void aLateHolderInTheMidstOfATransactionCannotCompleteIt() throws Exception {
+    void aHolderThatGoesStaleInATransactionCannotCommitIt() throws Exception {
         Hold late = lock.acquire();
         try (TransactionalGuard<String, String> guardOfLate = guard(lock, late)) {
             guardOfLate.write(sends("1"));
@@ -168,7 +168,7 @@ final class TransactionalGuardTest {
     }
 
     @Test
-    void whatFailsInItselfIsAborted() throws Exception {
+    void aTransactionWhoseCallbackThrowsIsAborted() throws Exception {
         try (Hold hold = lock.acquire();
                 TransactionalGuard<String, String> guard = guard(lock, hold)) {
             assertThatThrownBy(() -> guard.write(producer -> {

@@ -36,7 +36,7 @@ final class LockMap {
         return info.isFree() && info.waiters().isEmpty() ? Optional.empty() : Optional.of(line(info));
     }
 
-    /** Visits the keys behind one, in order and with their values, until the visitor returns false. */
+    /** Visits the keys after the given one, in order and with their values, until the visitor returns false. */
     void scan(String after, BiPredicate<String, String> visitor) {
         String key = after;
         List<LockName> page;
@@ -52,13 +52,16 @@ final class LockMap {
         } while (page.size() == PAGE);
     }
 
-    /** One line that is safe on a terminal, cut between two characters if NIS could not carry it. */
+    /**
+     * Returns one line that is safe to print on a terminal, truncated at a character boundary if it is too long for
+     * NIS.
+     */
     private static String line(LockInfo info) {
         String line = info.explain().replaceAll("\\p{Cc}", "?");
-        CharBuffer rest = CharBuffer.wrap(line);
+        CharBuffer remaining = CharBuffer.wrap(line);
         StandardCharsets.UTF_8
                 .newEncoder()
-                .encode(rest, ByteBuffer.allocate(YpConstants.MAXRECORD - CUT.length()), true);
-        return rest.hasRemaining() ? line.substring(0, rest.position()) + CUT : line;
+                .encode(remaining, ByteBuffer.allocate(YpConstants.MAXRECORD - CUT.length()), true);
+        return remaining.hasRemaining() ? line.substring(0, remaining.position()) + CUT : line;
     }
 }

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 
 /** The procedures of a NIS server with one domain and the single map {@code locks.byname}. None changes a lock. */
 public final class LockMapService {
-    /** The most bytes of the whole map, which is put together in memory. */
+    /** The maximum size in bytes of the whole map, which is assembled in memory. */
     private static final int LARGEST_MAP = 1 << 20;
 
     private final LockMap map;
@@ -63,7 +63,7 @@ public final class LockMapService {
         return new RpcServer.Service(YpConstants.YPSERV, Map.copyOf(tcp), Map.copyOf(udp), clients);
     }
 
-    /** Answers from the arguments that follow the domain and the map. */
+    /** A query that computes its response from the arguments after the domain and the map. */
     private interface Query {
         XdrWriter answer(XdrReader arguments) throws ProtocolException;
     }
@@ -97,7 +97,7 @@ public final class LockMapService {
                 : new XdrWriter().ints(YpConstants.NODOM).bool(false);
     }
 
-    /** The order number says when a map was built, and this one is always new. */
+    /** Returns the order number, which is the map's build time; this map is always freshly built. */
     private static XdrWriter order() {
         return new XdrWriter().ints(YpConstants.TRUE, (int) Instant.now().getEpochSecond());
     }

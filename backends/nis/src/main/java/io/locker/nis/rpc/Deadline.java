@@ -50,7 +50,7 @@ public record Deadline(TimeSource time, long atNanos) {
         try {
             socket.close();
         } catch (IOException ignored) {
-            // Nobody uses this socket again.
+            // The socket is never used again.
         }
     }
 }

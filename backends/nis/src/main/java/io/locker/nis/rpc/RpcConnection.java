@@ -7,7 +7,7 @@ import java.net.Socket;
 
 /** A TCP connection to an RPC program, for one call at a time. It never retries, and closes when a call fails. */
 public final class RpcConnection implements AutoCloseable {
-    /** Far beyond the 1024 bytes of a NIS record, because servers on Linux serve big groups all the same. */
+    /** Far beyond the 1024 bytes of a NIS record, because servers on Linux serve big groups regardless. */
     private static final int LONGEST_REPLY = 1 << 20;
 
     private final RpcProgram program;

@@ -31,7 +31,7 @@ public final class RpcServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RpcServer.class.getName());
     private static final int WORKERS = 32;
     private static final int LONGEST_CALL = 4096;
-    /** How long a client has to send a call, and to take a reply. */
+    /** How long a client has to send a call, and to read a reply. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Service service;

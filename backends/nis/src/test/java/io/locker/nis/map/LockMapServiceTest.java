@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The map server over sockets, at its edges. The tests of the command read it with the real tools. */
+/** Tests the edge cases of the map server over sockets. The tests of the command read it with the real NIS tools. */
 class LockMapServiceTest {
     private final Locker locker = Locker.open(
             "memory:" + UUID.randomUUID(),
@@ -69,7 +69,7 @@ class LockMapServiceTest {
     }
 
     @Test
-    void aWalkGoesOnBehindAKeyThatIsGone() throws Exception {
+    void anIterationContinuesAfterAKeyThatWasRemoved() throws Exception {
         hold("a", "");
         hold("c", "");
 
@@ -94,7 +94,7 @@ class LockMapServiceTest {
     }
 
     @Test
-    void aMapThatIsTooLargeIsAnErrorAndNoPartOfIt() throws Exception {
+    void anOversizedMapIsAnErrorAndNotAPartialResult() throws Exception {
         for (int i = 0; i < 1000; i++) {
             hold("ü".repeat(250) + i, "€".repeat(200));
         }
@@ -116,7 +116,7 @@ class LockMapServiceTest {
     }
 
     @Test
-    void whatIsNotThereIsSaidByItsStatus() throws IOException {
+    void aMissingDomainMapOrKeyGetsItsOwnStatus() throws IOException {
         assertThat(call(YpConstants.MATCH, "other", LockMap.NAME, "a").readInt())
                 .isEqualTo(YpConstants.NODOM);
         assertThat(call(YpConstants.MATCH, "d", "other", "a").readInt()).isEqualTo(YpConstants.NOMAP);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class RpcConnectionTest {
 
     @Test
-    void fragmentsMakeOneMessage() throws IOException {
+    void fragmentsAreAssembledIntoOneMessage() throws IOException {
         byte[] stream = new XdrWriter().ints(4, 7, 0, 0x8000_0004, 8).toBytes();
 
         assertThat(RecordMarking.read(new ByteArrayInputStream(stream), 20))

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The jar with all that it needs, and programs that have other versions of the same. */
+/** Tests the shaded jar with programs that have other versions of the same libraries. */
 @Timeout(180)
 final class ShadedJarTest {
     private static final Path TARGET = Path.of(System.getProperty("locker.target"));
@@ -45,20 +45,20 @@ final class ShadedJarTest {
                 .orElseThrow();
     }
 
-    /** The class path of this test, as far as it has such a part. */
-    private static List<String> parts(String... words) {
+    /** Returns the entries of this test's class path that contain one of the given strings. */
+    private static List<String> parts(String... fragments) {
         return Stream.of(System.getProperty("java.class.path").split(":", -1))
-                .filter(part -> Stream.of(words).anyMatch(part::contains))
+                .filter(part -> Stream.of(fragments).anyMatch(part::contains))
                 .toList();
     }
 
-    /** What old programs have stands first. */
-    private static String classPath(List<String> rest) {
-        return Stream.concat(jars(TARGET.resolve("old")).stream().map(Path::toString), rest.stream())
+    /** Returns a class path on which the old library versions come first. */
+    private static String classPath(List<String> entries) {
+        return Stream.concat(jars(TARGET.resolve("old")).stream().map(Path::toString), entries.stream())
                 .collect(Collectors.joining(":"));
     }
 
-    private String run(List<String> rest) throws IOException {
+    private String run(List<String> entries) throws IOException {
         NodeAddress self =
                 new NodeAddress("127.0.0.1", TestServers.freePort(), TestServers.freePort(), TestServers.freePort());
         try (LockerServer server = LockerServer.start(ServerConfig.alone(root, self))) {
@@ -68,7 +68,7 @@ final class ShadedJarTest {
                             "-XX:TieredStopAtLevel=1",
                             "-XX:+UseSerialGC",
                             "-cp",
-                            classPath(rest),
+                            classPath(entries),
                             AcquireOnceProgram.class.getName(),
                             "locker://" + self.grpc())
                     .run()
@@ -77,21 +77,21 @@ final class ShadedJarTest {
     }
 
     @Test
-    void aProgramWithOldVersionsOfAllOfItTakesALock() throws IOException {
-        List<String> rest = Stream.concat(
+    void aProgramWithOldLibraryVersionsTakesALock() throws IOException {
+        List<String> entries = Stream.concat(
                         Stream.of(shaded().toString()), parts("test-classes", "locker-core", "/core/").stream())
                 .toList();
 
-        assertThat(run(rest)).containsPattern("(?m)^token [0-9]+\\n\\z"); // after what newer Javas warn of
+        assertThat(run(entries)).containsPattern("(?m)^token [0-9]+\\n\\z"); // newer Java versions print warnings first
     }
 
     @Test
-    void withoutOtherNamesItWouldNotWork() throws IOException {
+    void withoutRelocationTheSameProgramFails() throws IOException {
         assertThat(run(List.of(System.getProperty("java.class.path")))).contains("java.lang.NoSuch");
     }
 
     @Test
-    void nothingOfItHasANameThatOthersMayHave() throws IOException {
+    void allClassesAndServicesAreRelocated() throws IOException {
         try (JarFile jar = new JarFile(shaded().toFile())) {
             assertThat(jar.stream().map(entry -> entry.getName()).filter(name -> name.endsWith(".class")))
                     .isNotEmpty()

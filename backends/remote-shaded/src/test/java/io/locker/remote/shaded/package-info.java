@@ -1,4 +1,4 @@
-/** Tests of the jar that has all it needs. */
+/** Tests of the shaded jar. */
 @NullMarked
 package io.locker.remote.shaded;
 
