@@ -265,7 +265,7 @@ final class ActiveLocks implements OperationContext.GrantPolicy {
     }
 
     @Override
-    public boolean admits(LockStateMutations lock, Claim claim) {
+    public boolean admits(LockState lock, Claim claim) {
         if (admitted.containsKey(claim.id())) {
             return true;
         }

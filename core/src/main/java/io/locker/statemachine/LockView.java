@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A live, read-only view of one lock. */
-public abstract sealed class LockView permits LockStateMutations {
+public abstract sealed class LockView permits LockState {
     /**
      * A claim in the queue.
      *

@@ -21,7 +21,7 @@ public final class OperationContext {
         long since(long now);
 
         /** Returns whether a claim over several locks, now first in this lock, can be granted in all of them. */
-        boolean admits(LockStateMutations lock, Claim claim);
+        boolean admits(LockState lock, Claim claim);
 
         /** Returns whether claims over several locks are possible at all. */
         boolean ordersLocks();
@@ -39,7 +39,7 @@ public final class OperationContext {
         }
 
         @Override
-        public boolean admits(LockStateMutations lock, Claim claim) {
+        public boolean admits(LockState lock, Claim claim) {
             return false;
         }
 
@@ -97,7 +97,7 @@ public final class OperationContext {
         return policy.ordersLocks();
     }
 
-    boolean admits(LockStateMutations lock, Claim claim) {
+    boolean admits(LockState lock, Claim claim) {
         return claim.together().isEmpty() || policy.admits(lock, claim);
     }
 

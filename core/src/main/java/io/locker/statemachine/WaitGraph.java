@@ -34,7 +34,7 @@ final class WaitGraph {
     private final LinkedHashMap<String, TreeMap<ClaimId, List<LockName>>> claims = new LinkedHashMap<>();
 
     /** A claim that waits at one lock: in the queue, or holding it and waiting to become exclusive. */
-    private record WaitingClaim(ClaimId id, Demand demand, LockStateMutations lock, boolean upgrade) {}
+    private record WaitingClaim(ClaimId id, Demand demand, LockState lock, boolean upgrade) {}
 
     /** An edge of the search: an actor has a waiting claim that the visited actor blocks. */
     private record Edge(String from, WaitingClaim want) {}
