@@ -41,6 +41,26 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <compilerArgs combine.children="append">
+            <!-- module: the targets of qualified exports are built later. exports: packages that are exported to
+                 Locker's own modules name types of other internal packages. -->
+            <arg>-Xlint:-module,-exports</arg>
+          </compilerArgs>
+        </configuration>
+        <executions>
+          <execution>
+            <!-- The tests also run on the class path. -->
+            <id>default-testCompile</id>
+            <configuration>
+              <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -64,4 +84,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <configuration>
+              <!-- The plugin would also document the packages of qualified exports. -->
+              <excludePackageNames>*.driver,*.election,*.internal,*.memory,*.merging,*.protocol,*.replica,*.statemachine,*.tableclient</excludePackageNames>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

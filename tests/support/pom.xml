@@ -18,6 +18,7 @@
     <module.name>io.locker.testsupport</module.name>
     <doclint.packages>io.locker.testkit</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -1,9 +1,11 @@
 package io.locker.testkit;
 
+import io.locker.Locker;
 import io.locker.api.LockName;
 import io.locker.protocol.CarriedRecord;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreSessions.WakeListener;
+import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -11,6 +13,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A listener that records the wake-ups of a session. */
 public final class WakeRecorder implements WakeListener {
+    static {
+        // If the core is on the module path, initializing Locker gives the class path access to its internal packages.
+        try {
+            MethodHandles.lookup().ensureInitialized(Locker.class);
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     private final Queue<LockName> names = new ConcurrentLinkedQueue<>();
     private final Queue<CarriedRecord> carried = new ConcurrentLinkedQueue<>();
     private final AtomicInteger gaps = new AtomicInteger();

@@ -20,6 +20,7 @@ final class HouseRules {
         rules.put("test names are short sentences", SourceRules::testNamesAreShortSentences);
         rules.put("tests start processes in one way", SourceRules::testsStartProcessesInOneWay);
         rules.put("libraries list their API", ApiRules::librariesListTheirApi);
+        rules.put("the core exports what is imported", ExportRules::coreExportsWhatIsImported);
         rules.put("links resolve", MarkdownRules::linksResolve);
         rules.put("headings make a tree", MarkdownRules::headingsMakeATree);
         rules.put("README begins with code", MarkdownRules::readmeBeginsWithCode);

@@ -42,6 +42,11 @@ class HouseRulesCanaryTest {
                         MAIN + "A.java",
                         type.formatted("    void six(int a, int b, int c, int d, int e, int f) {}\n"),
                         "more than 5 parameters"),
+                arguments(
+                        "the core exports what is imported",
+                        "guards/src/main/java/A.java",
+                        "import io.locker.hold.B;\n",
+                        "does not export to io.locker.guards"),
                 arguments("packages are null-marked", MAIN + "A.java", "", "@NullMarked"),
                 arguments(
                         "the machine has no floating point",
@@ -131,6 +136,9 @@ class HouseRulesCanaryTest {
     void theRuleRefusesTheCanary(String rule, String file, String content, String expected) throws IOException {
         plant("pom.xml", "<project><version>1</version><modules><module>core</module></modules></project>");
         plant("build-support/bom/pom.xml", "<project><version>1</version></project>");
+        plant("core/src/main/java/module-info.java", "module core { exports io.locker.hold to io.locker.ui; }");
+        plant(MAIN + "hold/B.java", "");
+        plant("guards/pom.xml", "<module.name>io.locker.guards</module.name>");
         plant(file, content);
         assertThat(Objects.requireNonNull(HouseRules.ALL.get(rule)).breaches(new Repository(directory)))
                 .anyMatch(breach -> breach.contains(expected));

@@ -10,6 +10,7 @@ import io.locker.memory.MemoryBackendProvider;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
+import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -22,6 +23,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class TestLocker implements AutoCloseable {
     private static final Duration LEASE = Duration.ofDays(7);
     private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(10);
+
+    static {
+        // If the core is on the module path, initializing Locker gives the class path access to its internal packages.
+        try {
+            MethodHandles.lookup().ensureInitialized(Locker.class);
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(e);
+        }
+    }
 
     private final SkippingClock clock = new SkippingClock();
     private final List<Hold> heldElsewhere = new CopyOnWriteArrayList<>();

@@ -1,0 +1,135 @@
+package io.locker.houserules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.Locker;
+import io.locker.jdbc.postgresql.PostgresOptions;
+import io.locker.test.TestLocker;
+import io.locker.testkit.TestProcess;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A program takes locks with Locker's jars on the module path, on the class path, and divided between the two. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ModulePathTest {
+    private static final String DECLARATION = "module app { requires io.locker.core; requires java.sql; }";
+    private static final String PROGRAM = """
+            package app;
+
+            import io.locker.Locker;
+
+            public class Main {
+                public static void main(String[] addresses) throws Exception {
+                    for (String address : addresses) {
+                        if (address.equals("test")) {
+                            Class.forName("io.locker.test.TestLocker").getConstructor().newInstance();
+                            continue;
+                        }
+                        try (Locker locker = Locker.open(address)) {
+                            locker.lock("a").acquire().close();
+                        }
+                    }
+                    System.out.println("done in " + Locker.class.getModule());
+                }
+            }
+            """;
+
+    private Path directory;
+    private String core;
+    private String others;
+    private String program;
+
+    @BeforeAll
+    void compileTheProgram(@TempDir Path temporary) throws Exception {
+        directory = temporary;
+        core = jarOf(Locker.class, "io.locker.core");
+        others = join(
+                jarOf(PostgresOptions.class, "io.locker.jdbc"),
+                jarOf(TestLocker.class, "io.locker.test"),
+                jarOf(Class.forName("org.sqlite.JDBC"), "org.xerial.sqlitejdbc"));
+        program = directory.resolve("program").toString();
+        assertThat(compile("program", PROGRAM)).isEmpty();
+    }
+
+    @Test
+    void theJarsWorkOnTheModulePath() {
+        assertThat(run("-p", join(program, core, others), "-m", "app/app.Main", "test", "memory:", "file:modules"))
+                .contains("done in module io.locker.core");
+    }
+
+    @Test
+    void theJarsWorkOnTheClassPath() {
+        assertThat(run("-cp", join(program, core, others), "app.Main", "test", "memory:", "file:classes"))
+                .contains("done in unnamed module");
+    }
+
+    @Test
+    void aBackendOnTheClassPathWorksWithTheCoreModule() {
+        assertThat(run("-p", join(program, core), "-cp", others, "-m", "app/app.Main", "file:mixed"))
+                .contains("done in module io.locker.core");
+    }
+
+    @Test
+    void theTestLockerOnTheClassPathWorksWithTheCoreModule() {
+        assertThat(run("-p", join(program, core), "-cp", others, "-m", "app/app.Main", "test"))
+                .contains("done in module io.locker.core");
+    }
+
+    @Test
+    void aModuleCannotCompileAgainstAnInternalPackage() throws IOException {
+        assertThat(compile("internal", "package app; class Main { io.locker.statemachine.LockState state; }"))
+                .contains("compiler.err.package.not.visible: io.locker.statemachine");
+    }
+
+    /** Returns the jar of a class. Before Maven has packaged a module, its classes are packed here. */
+    private String jarOf(Class<?> type, String module) throws Exception {
+        Path source =
+                Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        if (!Files.isDirectory(source)) {
+            return source.toString();
+        }
+        String jar = directory.resolve(module + ".jar").toString();
+        assertThat(tool("jar", "--create", "--file", jar, "-C", source.toString(), "."))
+                .isEmpty();
+        return jar;
+    }
+
+    /** Compiles a module with one class, and returns the compiler's messages. */
+    private String compile(String name, String source) throws IOException {
+        Path classes = Files.createDirectory(directory.resolve(name));
+        Path declaration = Files.writeString(classes.resolve("module-info.java"), DECLARATION);
+        Path main = Files.writeString(classes.resolve("Main.java"), source);
+        return tool(
+                "javac", "-XDrawDiagnostics", "-p", core, "-d", classes.toString(), "" + declaration, main.toString());
+    }
+
+    private static String tool(String name, String... arguments) {
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output, true);
+        ToolProvider.findFirst(name).orElseThrow().run(writer, writer, arguments);
+        return output.toString();
+    }
+
+    private String run(String... arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-XX:TieredStopAtLevel=1");
+        command.addAll(List.of(arguments));
+        return TestProcess.command(command).directory(directory).run().requireSuccess();
+    }
+
+    private static String join(String... paths) {
+        return String.join(File.pathSeparator, paths);
+    }
+}
