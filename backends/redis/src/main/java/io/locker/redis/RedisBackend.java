@@ -2,6 +2,7 @@ package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
+import io.locker.redis.RedisPrimaryConnection.Repeatability;
 import io.locker.redis.RedisReplicaAck.Confirmation;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
@@ -98,19 +99,22 @@ final class RedisBackend implements StoreBackend {
         return can;
     }
 
-    /** Only then a write is on the disk before it is answered. Who may not ask is not told. */
+    /** Returns whether Redis syncs each write before it responds; false if it denies CONFIG. */
     private boolean waitsForDisk() {
-        try {
-            // With the second setting, Redis does not wait for the disk while it saves or rewrites its log.
-            return isSet("appendfsync", "always") && isSet("no-appendfsync-on-rewrite", "no");
-        } catch (BackendUnavailableException e) {
-            return false;
-        }
+        // With the second setting, Redis does not wait for the disk while it saves or rewrites its log.
+        return isSet("appendfsync", "always") && isSet("no-appendfsync-on-rewrite", "no");
     }
 
     private boolean isSet(String setting, String value) {
-        RedisReply said = link.ask(new RedisRequest("CONFIG", "GET", setting));
-        return said.list().size() == 2 && said.at(1).text().equals(value);
+        return link.run(Repeatability.REPEATABLE, (found, deadline) -> {
+            try {
+                RedisReply reply =
+                        new RedisReply(found.wire().ask(new RedisRequest("CONFIG", "GET", setting), deadline));
+                return reply.list().size() == 2 && reply.at(1).text().equals(value);
+            } catch (RedisErrorReplyException denied) {
+                return false;
+            }
+        });
     }
 
     private void demandWait() {

@@ -9,6 +9,7 @@ import io.locker.spi.TimeSource;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +20,18 @@ import org.jspecify.annotations.Nullable;
 final class RedisConnection implements AutoCloseable {
     private static final long MAX_IDLE = TimeUnit.SECONDS.toNanos(30);
 
+    /** Far below the idle limits of firewalls and proxies, and above the default intervals of polls and heartbeats. */
+    private static final long TRUSTED_IDLE = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long CHECK_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
+
     private final StatefulRedisConnection<byte[], byte[]> connection;
     private final TimeSource time;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final AtomicInteger users = new AtomicInteger();
+    private volatile boolean retired;
     private volatile long lastSent;
+    private volatile long lastUsed;
 
     /** Keeps the two parts of a request together, where it has two; else null. */
     private final @Nullable ReentrantLock pairs;
@@ -37,6 +46,7 @@ final class RedisConnection implements AutoCloseable {
         this.time = time;
         this.pairs = pairs;
         lastSent = time.nanos();
+        lastUsed = lastSent;
     }
 
     /**
@@ -49,6 +59,59 @@ final class RedisConnection implements AutoCloseable {
 
     boolean isBroken() {
         return closed.get() || !connection.isOpen();
+    }
+
+    /** Returns whether new work may begin, without a {@link #check}. */
+    boolean isReady() {
+        return !retired && !isBroken() && (users.get() > 0 || time.nanos() - lastUsed < TRUSTED_IDLE);
+    }
+
+    /**
+     * Returns whether new work may begin, and pings a connection that was idle. A firewall may have dropped it without
+     * notice, which would leave the outcome of a write unknown. The ping leaves most of the time for a new connection.
+     */
+    boolean check(long deadline) {
+        if (isReady()) {
+            return true;
+        }
+        if (retired || isBroken()) {
+            return false;
+        }
+        long now = time.nanos();
+        try {
+            Object unused = ask(new RedisRequest("PING"), now + Math.min(CHECK_TIMEOUT, (deadline - now) / 3));
+        } catch (BrokenConnectionException e) {
+            return false;
+        } catch (RedisErrorReplyException e) {
+            // An error reply also shows that the connection works.
+        }
+        lastUsed = time.nanos();
+        return true;
+    }
+
+    /** Keeps a retired connection open until the matching {@link #endWork}. */
+    void beginWork() throws BrokenConnectionException {
+        users.incrementAndGet();
+        if (retired) {
+            endWork();
+            throw new BrokenConnectionException(
+                    DeliveryStatus.NOT_SENT, new RedisException("The connection was replaced."));
+        }
+    }
+
+    void endWork() {
+        lastUsed = time.nanos();
+        if (users.decrementAndGet() == 0 && retired) {
+            close();
+        }
+    }
+
+    /** Refuses new work, and closes the connection when the work in progress has ended. */
+    void retire() {
+        retired = true;
+        if (users.get() == 0) {
+            close();
+        }
     }
 
     /** Pings an idle connection, so that no firewall forgets it, and closes it if it stays silent. Does not block. */
@@ -93,6 +156,7 @@ final class RedisConnection implements AutoCloseable {
             throw new RedisErrorReplyException(String.valueOf(refused.getMessage()));
         }
         if (failure != null) {
+            RedisErrors.rethrowBug(failure);
             throw new BrokenConnectionException(
                     call.withhold() ? DeliveryStatus.NOT_SENT : DeliveryStatus.CUT_OFF, failure);
         }

@@ -178,6 +178,10 @@ final class RedisConnector implements AutoCloseable {
         throw round.error();
     }
 
+    boolean hasCredentialsProvider() {
+        return overrides.credentials(false) != null;
+    }
+
     /** Looks a host up. The order of its IP addresses is kept for as long as they stay the same. */
     private HostRotation<InetAddress> resolve(HostPort node) {
         try {
@@ -229,6 +233,7 @@ final class RedisConnector implements AutoCloseable {
         if (failure == null) {
             return new RedisConnection(opening.join(), time);
         }
+        RedisErrors.rethrowBug(failure);
         RedisErrorReplyException refusal = RedisErrors.refusal(failure);
         if (refusal != null) {
             throw refusal;

@@ -37,6 +37,14 @@ final class RedisErrors {
     private static final Meaning ANYTHING_ELSE =
             new Meaning(Verdict.UNCLEAR, "Redis refused a request with an unexpected error.");
 
+    private static final String LACKS_PERMISSION =
+            "This Redis user lacks a permission that Locker needs; docs/backends/redis.md lists the required"
+                    + " permissions.";
+
+    private static final String LACKS_COMMAND =
+            "This Redis server lacks a command or a script feature that Locker needs; docs/backends/redis.md lists the"
+                    + " required commands.";
+
     private static final Map<String, Meaning> MEANINGS = meanings();
 
     /** Redis 6 puts the word of an error inside a script behind words of its own. */
@@ -78,13 +86,29 @@ final class RedisErrors {
                 meanings,
                 "WRONGTYPE",
                 "One of Locker's keys holds a value of an unexpected type; choose another prefix in the address.");
-        meanings.put(
-                "NOPERM",
-                new Meaning(
-                        Verdict.FORBIDDEN,
-                        "This Redis user lacks a permission that Locker needs; docs/backends/redis.md lists the"
-                                + " required permissions."));
+        rejectedScripts(meanings);
         return meanings;
+    }
+
+    /** The wording of an error inside a script depends on the version of Redis. */
+    private static void rejectedScripts(Map<String, Meaning> meanings) {
+        refused(meanings, "ERR unknown command", LACKS_COMMAND);
+        refused(meanings, "ERR Error compiling script", LACKS_COMMAND);
+        forbidden(meanings, "Unknown Redis command called", LACKS_COMMAND);
+        forbidden(meanings, "Unknown command called", LACKS_COMMAND);
+        forbidden(meanings, "command is not allowed from", LACKS_COMMAND);
+        forbidden(meanings, "NOPERM", LACKS_PERMISSION);
+        forbidden(meanings, "The user executing the script", LACKS_PERMISSION);
+        forbidden(meanings, "ACL failure in script:", LACKS_PERMISSION);
+        forbidden(
+                meanings,
+                "The revisions are used up,",
+                "Locker's revision counter in Redis is exhausted or is not a number; choose another prefix in the"
+                        + " address.");
+    }
+
+    private static void forbidden(Map<String, Meaning> meanings, String word, String sentence) {
+        meanings.put(word, new Meaning(Verdict.FORBIDDEN, sentence));
     }
 
     private static void passing(Map<String, Meaning> meanings, String word, String sentence) {
@@ -105,7 +129,29 @@ final class RedisErrors {
     }
 
     static Verdict verdict(RedisErrorReplyException refusal) {
-        return meaning(String.valueOf(refusal.getMessage())).verdict;
+        // An error from inside a script names the script's line. Any other denial comes before the command starts.
+        return refusal.is("NOPERM") && !refusal.said().contains("user_script")
+                ? Verdict.REFUSED
+                : meaning(refusal.said()).verdict;
+    }
+
+    /** Returns whether a connection with other credentials might be served. */
+    static boolean isDenial(RedisErrorReplyException refusal) {
+        return refusal.is("NOAUTH")
+                || refusal.is("WRONGPASS")
+                || meaning(refusal.said()).sentence.equals(LACKS_PERMISSION);
+    }
+
+    /** Throws if Lettuce has passed on a programming error, which must not be retried as an outage. */
+    static void rethrowBug(Throwable failure) {
+        Throwable root = root(failure);
+        if (root instanceof NullPointerException
+                || root instanceof ClassCastException
+                || root instanceof IndexOutOfBoundsException
+                || root instanceof LinkageError) {
+            throw new IllegalStateException(
+                    "The Redis client failed with an unexpected error. detail=" + root, failure);
+        }
     }
 
     private static boolean mayPass(RedisErrorReplyException refusal) {

@@ -56,7 +56,14 @@ final class RedisExaminer {
                     new Confirmation(0, timeout),
                     request.time());
             FoundPrimary primary = finder.find(request.time().nanos() + timeout.toNanos());
-            new RedisExaminer(request, settings, primary, checkup).examine(finder);
+            RedisExaminer examiner = new RedisExaminer(request, settings, primary, checkup);
+            examiner.examine(finder);
+            FailoverExaminer failover = new FailoverExaminer(request, checkup);
+            if (address.primary() != null) {
+                failover.examineSentinels(finder, address.nodes(), address.primary());
+            } else if (primary.server().isCluster()) {
+                failover.examineCluster(examiner.setting(FailoverExaminer.NODE_TIMEOUT));
+            }
         }
     }
 
@@ -121,7 +128,8 @@ final class RedisExaminer {
         } else {
             checkup.finding(
                     Check.DURABILITY,
-                    "Redis responds before a grant is on disk, so a power failure can undo the grant." + fields,
+                    "Redis responds before a grant is on disk, so a power failure, or a crash while the disk is slow,"
+                            + " can undo the grant." + fields,
                     Guarantee.DURABLE,
                     DURABLE_SETTINGS);
         }

@@ -11,6 +11,7 @@ import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class RedisPrimaryConnection implements AutoCloseable {
     private static final Backoff RETRY = Backoff.ofMillis(5, 200);
 
+    /** A user who really lacks a permission must not cause a new connection with every call. */
+    private static final long LOGIN_INTERVAL = TimeUnit.SECONDS.toNanos(5);
+
     private final RedisPrimaryFinder finder;
 
     private final Listener listener;
@@ -35,6 +39,9 @@ final class RedisPrimaryConnection implements AutoCloseable {
     /** The node to which the slot is being moved, if somebody was sent there. */
     private volatile @Nullable FoundPrimary receiver;
 
+    /** When a denied request may next replace the connection. */
+    private volatile long nextLogin;
+
     private volatile boolean closed;
 
     RedisPrimaryConnection(RedisPrimaryFinder finder, Listener listener, Duration timeout, TimeSource time) {
@@ -42,6 +49,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
         this.listener = listener;
         this.timeout = timeout.toNanos();
         this.time = time;
+        nextLogin = time.nanos();
     }
 
     /** Receives the events that concern the client's other connections too. */
@@ -96,6 +104,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
     }
 
     private <T> T run(Repeatability effect, long deadline, Work<T> work) {
+        boolean loggedInAgain = false;
         for (int attempt = 1; ; attempt++) {
             LockException failure;
             try {
@@ -103,13 +112,13 @@ final class RedisPrimaryConnection implements AutoCloseable {
                 try {
                     return follow(work, found, deadline);
                 } catch (BrokenConnectionException e) {
-                    forget(found);
-                    if (e.kind() == DeliveryStatus.TIMED_OUT) {
-                        listener.timedOut(found.server().node());
-                    }
                     failure = failed(effect, e, found);
                 } catch (RedisErrorReplyException e) {
                     failure = refused(effect, e, found);
+                    if (!loggedInAgain && retireIfDenied(found, e) && failure.retryIsSafe()) {
+                        loggedInAgain = true;
+                        continue;
+                    }
                 }
             } catch (BackendUnavailableException e) {
                 failure = e;
@@ -122,9 +131,26 @@ final class RedisPrimaryConnection implements AutoCloseable {
         }
     }
 
+    /**
+     * Replaces a connection whose user may have been rotated away. Returns whether the next attempt has a newer login.
+     */
+    private boolean retireIfDenied(FoundPrimary found, RedisErrorReplyException refusal) {
+        if (!RedisErrors.isDenial(refusal) || !finder.loginMayChange()) {
+            return false;
+        }
+        long now = time.nanos();
+        if (now - nextLogin >= 0) {
+            found.wire().retire();
+            closeReceiver();
+            nextLogin = now + LOGIN_INTERVAL;
+        }
+        return !found.wire().isReady();
+    }
+
     /** A node of a cluster that moves the slot sends those on who ask for keys that have left; it did nothing then. */
     private <T> T follow(Work<T> work, FoundPrimary found, long deadline)
             throws BrokenConnectionException, RedisErrorReplyException {
+        found.wire().beginWork();
         try {
             return work.on(found, deadline);
         } catch (RedisErrorReplyException e) {
@@ -132,6 +158,8 @@ final class RedisPrimaryConnection implements AutoCloseable {
                 throw e;
             }
             return work.on(receiver(found, e, deadline), deadline);
+        } finally {
+            found.wire().endWork();
         }
     }
 
@@ -174,15 +202,18 @@ final class RedisPrimaryConnection implements AutoCloseable {
     }
 
     private boolean mayTryAgain(LockException failure) {
-        if (closed || failure instanceof OutcomeUnknownException) {
-            return false;
-        }
-        return !(failure.getCause() instanceof RedisErrorReplyException refusal)
-                || RedisErrors.verdict(refusal) == Verdict.PASSING
-                || RedisErrors.verdict(refusal) == Verdict.ELSEWHERE;
+        return !closed && failure instanceof BackendUnavailableException unavailable && unavailable.mayPass();
     }
 
-    private static LockException failed(Repeatability effect, BrokenConnectionException fault, FoundPrimary found) {
+    private LockException failed(Repeatability effect, BrokenConnectionException fault, FoundPrimary found) {
+        if (fault.kind() == DeliveryStatus.NOT_SENT) {
+            found.wire().retire();
+        } else {
+            forget(found);
+        }
+        if (fault.kind() == DeliveryStatus.TIMED_OUT) {
+            listener.timedOut(found.server().node());
+        }
         if (effect == Repeatability.ONCE && fault.kind() != DeliveryStatus.NOT_SENT) {
             return new OutcomeUnknownException(
                     fault.kind() == DeliveryStatus.TIMED_OUT
@@ -230,11 +261,12 @@ final class RedisPrimaryConnection implements AutoCloseable {
         }
     }
 
-    /** See {@link RedisConnection#keepAlive}. */
+    /** Keeps the connection open, and the list of the cluster's nodes current. Does not block. */
     void keepAlive() {
         FoundPrimary found = current;
-        if (found != null) {
+        if (found != null && !found.wire().isBroken()) {
             found.wire().keepAlive(timeout);
+            finder.refreshNodes(found);
         }
     }
 
@@ -251,7 +283,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
             throw closed();
         }
         FoundPrimary found = current;
-        if (found != null && !found.wire().isBroken()) {
+        if (found != null && found.wire().isReady()) {
             return found;
         }
         if (!time.take(deadline, connecting)) {
@@ -259,7 +291,10 @@ final class RedisPrimaryConnection implements AutoCloseable {
         }
         try {
             found = current;
-            if (found == null || found.wire().isBroken()) {
+            if (found == null || !found.wire().check(deadline)) {
+                if (found != null) {
+                    found.wire().retire();
+                }
                 found = search.apply(deadline);
                 current = found;
                 closeReceiver();

@@ -3,15 +3,21 @@ package io.locker.redis;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.HostRotation;
 import io.locker.internal.HostRotation.Failure;
+import io.locker.redis.PrimarySearch.Answer;
+import io.locker.redis.PrimarySearch.Candidate;
+import io.locker.redis.PrimarySearch.Failed;
+import io.locker.redis.PrimarySearch.Found;
+import io.locker.redis.PrimarySearch.Referral;
+import io.locker.redis.PrimarySearch.Role;
 import io.locker.redis.RedisConnector.ConnectionRequest;
 import io.locker.redis.RedisConnector.Purpose;
 import io.locker.redis.RedisReplicaAck.Confirmation;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the server that may change the locks: the only one there is, the primary, or the node that has the slot. */
@@ -19,10 +25,9 @@ final class RedisPrimaryFinder {
     /** What a node of a cluster says of a key that it has given to the node to which it moves the slot. */
     static final String ASK = "ASK";
 
-    private static final String IS_REPLICA =
-            "The Redis server is a replica; the address must point to the primary. address=";
-
     private final HostRotation<HostPort> hosts;
+    private final KnownNodes known;
+    private final SearchThrottle throttle;
     private final RedisAddress location;
     private final RedisKeys keys;
     private final RedisConnector network;
@@ -37,6 +42,8 @@ final class RedisPrimaryFinder {
         this.confirmation = confirmation;
         this.time = time;
         hosts = new HostRotation<>(location.nodes(), time::nanos);
+        known = new KnownNodes(time);
+        throttle = new SearchThrottle(location.login(), time);
     }
 
     /**
@@ -48,14 +55,16 @@ final class RedisPrimaryFinder {
      */
     record FoundPrimary(RedisConnection wire, RedisServerInfo server, RedisReplicaAck seal) {}
 
-    /** A connection for requests. Looks once, at each address given. */
+    /** Returns a connection for requests. Searches once, unless a search has just failed. */
     FoundPrimary find(long deadline) {
         return find(Purpose.REQUESTS, deadline);
     }
 
     /** A connection for requests to a server that a Sentinel has just named. */
     FoundPrimary findAt(HostPort primary, long deadline) {
-        return follow(primary, request(Purpose.REQUESTS), deadline);
+        FoundPrimary found = search(List.of(new Candidate(primary, Role.SERVER)), Purpose.REQUESTS, deadline);
+        throttle.reset();
+        return found;
     }
 
     /** A connection that hears what is published. */
@@ -68,27 +77,51 @@ final class RedisPrimaryFinder {
         hosts.reportSilent(node);
     }
 
-    private FoundPrimary find(Purpose purpose, long deadline) {
-        HostRotation.Round<HostPort, BackendUnavailableException> round = hosts.round(deadline);
-        while (round.next()) {
-            try {
-                FoundPrimary found = location.primary() == null
-                        ? follow(round.host(), request(purpose), round.deadline())
-                        : follow(askSentinel(round.host(), round.deadline()), request(purpose), deadline);
-                round.succeeded();
-                return found;
-            } catch (BackendUnavailableException e) {
-                round.failed(e, classify(e));
-            }
-        }
-        throw round.error();
+    /** See {@link KnownNodes#refresh}. */
+    void refreshNodes(FoundPrimary found) {
+        known.refresh(found);
     }
 
-    private static Failure classify(BackendUnavailableException failure) {
-        if (!failure.mayPass() || failure.getCause() instanceof RedisErrorReplyException) {
-            return Failure.REFUSED;
+    /** Returns whether a new connection may log in with other credentials than an old one. */
+    boolean loginMayChange() {
+        return location.login().source() != null || network.hasCredentialsProvider();
+    }
+
+    private FoundPrimary find(Purpose purpose, long deadline) {
+        return throttle.run(() -> search(candidates(), purpose, deadline));
+    }
+
+    /** The address comes first, so that a client follows a host name that an operator has moved. */
+    private List<Candidate> candidates() {
+        Role listed = location.primary() == null ? Role.SERVER : Role.SENTINEL;
+        List<Candidate> candidates = new ArrayList<>();
+        hosts.order().forEach(node -> candidates.add(new Candidate(node, listed)));
+        known.nodes().stream()
+                .filter(node -> !location.nodes().contains(node))
+                .forEach(node -> candidates.add(new Candidate(node, Role.REMEMBERED)));
+        return candidates;
+    }
+
+    private FoundPrimary search(List<Candidate> candidates, Purpose purpose, long deadline) {
+        PrimarySearch search =
+                new PrimarySearch(candidates, candidate -> visit(candidate, purpose, deadline), time, deadline);
+        FoundPrimary found = search.run();
+        search.unhelpful(found.server().node()).forEach(hosts::reportSilent);
+        if (purpose == Purpose.REQUESTS) {
+            known.remember(found);
         }
-        return String.valueOf(failure.getMessage()).startsWith(IS_REPLICA) ? Failure.UNSUITABLE : Failure.UNREACHABLE;
+        return found;
+    }
+
+    private Answer visit(Candidate candidate, Purpose purpose, long deadline) {
+        try {
+            return candidate.role() == Role.SENTINEL
+                    ? new Referral(askSentinel(candidate.node(), deadline))
+                    : visitServer(candidate, purpose, deadline);
+        } catch (BackendUnavailableException e) {
+            boolean refused = !e.mayPass() || e.getCause() instanceof RedisErrorReplyException;
+            return new Failed(e, refused ? Failure.REFUSED : Failure.UNREACHABLE);
+        }
     }
 
     private HostPort askSentinel(HostPort sentinel, long deadline) {
@@ -122,40 +155,43 @@ final class RedisPrimaryFinder {
         }
     }
 
-    /** Goes to a server, and on to the one it points to if it has not the slot. */
-    private FoundPrimary follow(HostPort first, ConnectionRequest request, long deadline) {
-        Set<HostPort> seen = new HashSet<>();
-        HostPort node = first;
-        while (seen.add(node)) {
-            RedisConnection wire = network.connect(node, request, deadline);
-            boolean found = false;
-            try {
-                RedisServerInfo server = describe(wire, node, deadline);
-                HostPort owner = server.isCluster() ? owner(wire, node, deadline) : node;
-                if (!owner.equals(node)) {
-                    node = owner;
-                    continue;
-                }
-                if (!server.isPrimary()) {
-                    throw new BackendUnavailableException(IS_REPLICA + node, null);
-                }
-                server.demandNoEviction(location.settings().allowEviction());
-                found = true;
-                return new FoundPrimary(wire, server, new RedisReplicaAck(wire, confirmation, time));
-            } catch (BrokenConnectionException e) {
-                throw RedisErrors.unreachable(e, node);
-            } catch (RedisErrorReplyException e) {
-                throw RedisErrors.refused(e, node);
-            } finally {
-                if (!found) {
-                    wire.close();
-                }
+    private Answer visitServer(Candidate candidate, Purpose purpose, long deadline) {
+        RedisConnection wire = network.connect(candidate.node(), request(purpose), deadline);
+        Answer answer = null;
+        try {
+            answer = examine(candidate, wire, deadline);
+            return answer;
+        } catch (BrokenConnectionException e) {
+            throw RedisErrors.unreachable(e, candidate.node());
+        } catch (RedisErrorReplyException e) {
+            throw RedisErrors.refused(e, candidate.node());
+        } finally {
+            if (!(answer instanceof Found)) {
+                wire.close();
             }
         }
-        throw new BackendUnavailableException(
-                "The cluster nodes redirect to each other because they do not yet agree on the slot's owner. nodes="
-                        + seen,
-                null);
+    }
+
+    private Answer examine(Candidate candidate, RedisConnection wire, long deadline)
+            throws BrokenConnectionException, RedisErrorReplyException {
+        HostPort node = candidate.node();
+        RedisServerInfo server = describe(wire, node, deadline);
+        if (candidate.role() == Role.REMEMBERED && !known.recognizes(server, wire, deadline)) {
+            return unsuitable("Another Redis server now has the address of a known node. address=" + node);
+        }
+        HostPort owner = server.isCluster() ? owner(wire, node, deadline) : node;
+        if (!owner.equals(node)) {
+            return new Referral(owner);
+        }
+        if (!server.isPrimary()) {
+            return unsuitable("The Redis server is a replica; the address must point to the primary. address=" + node);
+        }
+        server.demandNoEviction(location.settings().allowEviction());
+        return new Found(new FoundPrimary(wire, server, new RedisReplicaAck(wire, confirmation, time)));
+    }
+
+    private static Failed unsuitable(String message) {
+        return new Failed(new BackendUnavailableException(message, null), Failure.UNSUITABLE);
     }
 
     /** Only {@code INFO} reveals the eviction policy, so a client that allows eviction can do without it. */
@@ -253,13 +289,17 @@ final class RedisPrimaryFinder {
      * @throws BackendUnavailableException if it names nothing that can be connected to
      */
     static HostPort pointedTo(HostPort by, String host, String port) {
-        String name = host.contains(":") ? "[" + host + "]" : host;
-        return HostPort.parse(name + ":" + port, 0)
+        return parse(host, port)
                 .orElseThrow(() -> new BackendUnavailableException(
                         "A Redis server redirected the client to an invalid address; check the addresses that the nodes"
                                 + " announce. address="
-                                + by + " points at=" + name + ":" + port,
+                                + by + " points at=" + host + ":" + port,
                         null));
+    }
+
+    /** Returns the address that a server has announced; empty if it is invalid. */
+    static Optional<HostPort> parse(String host, String port) {
+        return HostPort.parse((host.contains(":") ? "[" + host + "]" : host) + ":" + port, 0);
     }
 
     private static String text(@Nullable Object said) {

@@ -34,6 +34,11 @@ record RedisServerInfo(HostPort node, Map<String, String> facts) {
         return !fact("role").equals("slave");
     }
 
+    /** Without INFO there is no run ID, and only the address can be compared. */
+    boolean isSameProcess(RedisServerInfo other) {
+        return node.equals(other.node) && fact("run_id").equals(other.fact("run_id"));
+    }
+
     boolean isCluster() {
         return fact("redis_mode").equals("cluster") || fact("server_mode").equals("cluster");
     }

@@ -87,6 +87,7 @@ final class RedisSessionStore implements StoreSessions {
         }
         boolean alive = timeToLive != null && extend(session, timeToLive, timeout);
         link.keepAlive();
+        heartbeats.keepAlive();
         if (!alive) {
             own.remove(session);
             wakes.forget(session);

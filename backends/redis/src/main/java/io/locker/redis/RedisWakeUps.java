@@ -11,10 +11,11 @@ import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -34,13 +35,17 @@ final class RedisWakeUps implements AutoCloseable {
     private static final String NOBODY = "";
 
     private static final Backoff RECONNECT = Backoff.ofMillis(10, 500);
+    private static final Backoff AFTER_REFUSAL = Backoff.ofMillis(10, 3_000);
 
     private final RedisPrimaryFinder finder;
     private final RedisKeys keys;
     private final long timeout;
     private final TimeSource time;
     private final Map<String, WakeUpSubscriber> subscribers = new ConcurrentHashMap<>();
-    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile boolean closed;
+
+    /** Ends the pause between two connections, for a new session or for the close. */
+    private final Semaphore hurry = new Semaphore(0);
 
     /** Guards what is below it, and keeps the order of subscriptions. */
     private final ReentrantLock mutex = new ReentrantLock();
@@ -122,8 +127,12 @@ final class RedisWakeUps implements AutoCloseable {
         if (connected != null) {
             connected.subscribe(keys.channel(session));
         }
+        hurry.release();
         if (!time.await(deadline, subscriber.open) || subscriber.open.isCompletedExceptionally()) {
             subscribers.remove(session, subscriber);
+            if (subscriber.failure() instanceof RuntimeException bug && !(bug instanceof BackendUnavailableException)) {
+                throw bug;
+            }
             throw new BackendUnavailableException(
                     "Could not subscribe to wake-ups from Redis. session=" + session + " detail="
                             + subscriber.failure(),
@@ -165,17 +174,30 @@ final class RedisWakeUps implements AutoCloseable {
     private void run() {
         int failures = 0;
         while (!isOver()) {
+            // A session that comes later may have newer credentials than this connection, so it gets another attempt.
+            List<WakeUpSubscriber> waiting = List.copyOf(subscribers.values());
+            Backoff backoff = RECONNECT;
             try (RedisSubscription hearing =
                     new RedisSubscription(finder.findForSubscription(time.nanos() + timeout))) {
-                failures = 0;
                 begin(hearing);
                 hear(hearing);
+                failures = 0;
             } catch (BackendUnavailableException e) {
                 failures++;
+                if (!e.mayPass()) {
+                    waiting.forEach(subscriber -> subscriber.open.completeExceptionally(e));
+                    backoff = AFTER_REFUSAL;
+                }
+            } catch (RuntimeException e) {
+                failures++;
+                backoff = AFTER_REFUSAL;
+                waiting.forEach(subscriber -> subscriber.open.completeExceptionally(e));
+                System.getLogger(RedisWakeUps.class.getName())
+                        .log(Level.WARNING, "The connection for wake-ups failed with an unexpected error.", e);
             } catch (InterruptedException e) {
                 // Nobody has this thread to interrupt.
             }
-            end(RECONNECT.delay(failures + 1));
+            end(backoff.delay(failures + 1));
         }
     }
 
@@ -183,7 +205,7 @@ final class RedisWakeUps implements AutoCloseable {
     private boolean isOver() {
         mutex.lock();
         try {
-            boolean over = closed.getCount() == 0 || subscribers.isEmpty();
+            boolean over = closed || subscribers.isEmpty();
             if (over) {
                 thread = null;
             }
@@ -211,7 +233,8 @@ final class RedisWakeUps implements AutoCloseable {
             mutex.unlock();
         }
         try {
-            boolean unused = closed.await(pause, TimeUnit.NANOSECONDS);
+            boolean unused = hurry.tryAcquire(pause, TimeUnit.NANOSECONDS);
+            hurry.drainPermits();
         } catch (InterruptedException e) {
             // Nobody has this thread to interrupt.
         }
@@ -239,13 +262,10 @@ final class RedisWakeUps implements AutoCloseable {
     /** Whether there is more to come. */
     private boolean take(PublishedMessage message, RedisSubscription from) {
         switch (message.kind()) {
-            case REFUSED -> {
-                BackendUnavailableException refusal = RedisErrors.refused(
+            case REFUSED ->
+                throw RedisErrors.refused(
                         new RedisErrorReplyException(message.text()),
                         from.server().node());
-                subscribers.values().forEach(subscriber -> subscriber.open.completeExceptionally(refusal));
-                return false;
-            }
             case ENDED -> {
                 return false;
             }
@@ -260,7 +280,8 @@ final class RedisWakeUps implements AutoCloseable {
     /** Ends the thread and the connection. */
     @Override
     public void close() {
-        closed.countDown();
+        closed = true;
+        hurry.release();
         RedisSubscription connected = current();
         if (connected != null) {
             connected.close();

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.internal.DaemonThreads;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -56,6 +57,9 @@ final class SentinelWatch implements AutoCloseable {
                 });
             } catch (BackendUnavailableException e) {
                 // The next request meets the same failure, and reports it to its caller.
+            } catch (RuntimeException e) {
+                System.getLogger(SentinelWatch.class.getName())
+                        .log(Level.WARNING, "Polling the Sentinels failed with an unexpected error.", e);
             }
         }
     }

@@ -200,6 +200,23 @@ final class RedisConnectionTest {
     }
 
     @Test
+    void aBugInTheClientIsNotReportedAsABrokenConnection() {
+        RedisConnection wire = wireTo(shared());
+        ClassCastException bug = new ClassCastException("planted");
+        PendingRedisRequest call = new PendingRedisRequest(new RedisRequest("PING")) {
+            @Override
+            public void encode(ByteBuf buffer) {
+                throw bug;
+            }
+        };
+        wire.send(call);
+
+        assertThatThrownBy(() -> wire.await(call, in(60_000)))
+                .isInstanceOf(IllegalStateException.class)
+                .hasRootCause(bug);
+    }
+
+    @Test
     void aRequestThatCannotBeWrittenEndsInTime() {
         TestServer server = own();
         RedisConnection wire = wireTo(server);

@@ -33,10 +33,21 @@ final class RedisErrorsTest {
                 "WRONGPASS invalid username-password pair or user is disabled.",
                 "NOAUTH Authentication required.",
                 "NOPERM this user has no permissions to run the 'eval' command",
-                "ERR DB index is out of range"
+                "ERR DB index is out of range",
+                "ERR unknown command 'EVALSHA', with args beginning with: 'abc' ",
+                "ERR ACL failure in script: User app has no permissions to run the 'get' command"
             })
     void whatLastsIsNot(String said) {
         assertThat(mayPass(said)).isFalse();
+    }
+
+    @Test
+    void aDenialInsideAScriptMayLeaveItHalfDone() {
+        assertThat(RedisErrors.verdict(new RedisErrorReplyException("NOPERM No permissions to access a key")))
+                .isEqualTo(RedisErrors.Verdict.REFUSED);
+        assertThat(RedisErrors.verdict(new RedisErrorReplyException(
+                        "NOPERM No permissions to access a key script: d3c2, on @user_script:1.")))
+                .isEqualTo(RedisErrors.Verdict.FORBIDDEN);
     }
 
     @Test

@@ -79,6 +79,20 @@ final class RedisExaminerTest {
     }
 
     @Test
+    void aSentinelThatDetectsFailuresTooLateIsFound() {
+        try (TestServer primary = TestServers.own(SOUND);
+                TestServer sentinel = TestServers.own(new SentinelLaunchConfig(primary.port()));
+                RedisConsole console = RedisConsole.of(sentinel.port())) {
+            String address = "redis-sentinel://127.0.0.1:" + sentinel.port() + "#mymaster";
+            assertThat(examine(address).results()).hasSize(8).allMatch(result -> result.status() == Status.SOUND);
+
+            console.ask("SENTINEL", "SET", "mymaster", "down-after-milliseconds", "30000");
+
+            assertFinds(address, "REPLICATION PROGRESS .*down-after-milliseconds=30000.*");
+        }
+    }
+
+    @Test
     void whatTheUserMayNotSeeIsNotChecked() {
         try (TestServer server = TestServers.own(SOUND);
                 RedisConsole console = RedisConsole.of(server.port())) {

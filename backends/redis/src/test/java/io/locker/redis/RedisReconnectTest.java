@@ -1,0 +1,149 @@
+package io.locker.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.lettuce.core.RedisCredentials;
+import io.lettuce.core.RedisCredentialsProvider;
+import io.locker.api.LockException;
+import io.locker.internal.RetryPolicy;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
+import io.locker.spi.StoreBackend;
+import io.locker.spi.StoreSessions.NewSession;
+import io.locker.testkit.Await;
+import io.locker.testkit.WakeRecorder;
+import io.locker.testkit.server.FaultProxy;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+
+/** When a client opens a new connection, and when it does not. */
+final class RedisReconnectTest extends RedisFaultTestBase {
+    private final AtomicReference<String> user = new AtomicReference<>("first");
+    private final RedisOptions rotating = RedisOptions.defaults()
+            .withCredentials(RedisCredentialsProvider.from(() -> RedisCredentials.just(user.get(), "secret")));
+
+    private static void openSession(StoreBackend store, String id) {
+        store.sessions().open(new NewSession(id, Duration.ofMinutes(10), "test"), new WakeRecorder());
+    }
+
+    private void createUser(String name) {
+        configure("ACL", "SETUSER", name, "on", ">secret", "~*", "&*", "+@all");
+    }
+
+    private static void assertLasting(ThrowingCallable call, String message) {
+        assertThatThrownBy(call)
+                .hasStackTraceContaining(message)
+                .isInstanceOfSatisfying(
+                        LockException.class,
+                        failure -> assertThat(RetryPolicy.mayPass(failure)).isFalse());
+    }
+
+    @Test
+    void aConnectionThatWasDroppedWhileIdleFailsNoWrite() {
+        SkippingTime time = new SkippingTime();
+        try (FaultProxy firewall = new FaultProxy(server().port());
+                StoreBackend store = (StoreBackend) new RedisBackendProvider()
+                        .open(new OpenRequest(BackendUri.parse("redis://127.0.0.1:" + firewall.port()), LONG, time))) {
+            firewall.dropSilently();
+            time.skip(Duration.ofMinutes(5));
+
+            assertThat(take(store).applied()).isTrue();
+        }
+    }
+
+    @Test
+    void aRotatedUserFailsNoCall() {
+        createUser("first");
+        createUser("second");
+        try (StoreBackend store = rotating.open(server().url(), LONG)) {
+            openSession(store, "early");
+            user.set("second");
+            configure("ACL", "SETUSER", "first", "off", "-@all");
+
+            assertThat(take(store).applied()).isTrue();
+            assertThat(store.sessions().beat("early")).isTrue();
+            openSession(store, "late");
+        }
+    }
+
+    @Test
+    void aMissingPermissionDoesNotCauseAConnectionForEachCall() {
+        createUser("first");
+        try (FaultProxy counter = new FaultProxy(server().port());
+                StoreBackend store = rotating.open("redis://127.0.0.1:" + counter.port(), LONG)) {
+            configure("ACL", "SETUSER", "first", "-evalsha");
+
+            for (int call = 0; call < 100; call++) {
+                nothingChanged(() -> take(store)).hasMessageContaining("lacks a permission");
+            }
+
+            assertThat(counter.connections()).isBetween(2, 20);
+        }
+    }
+
+    @Test
+    void refusedLoginsBackOffButANewPasswordIsTriedAtOnce() {
+        createUser("app");
+        SkippingTime time = new SkippingTime();
+        AtomicReference<String> password = new AtomicReference<>("secret");
+        try (FaultProxy counter = new FaultProxy(server().port());
+                StoreBackend store = (StoreBackend) new RedisBackendProvider()
+                        .open(new OpenRequest(
+                                BackendUri.parse("redis://app@127.0.0.1:" + counter.port()),
+                                LONG,
+                                time,
+                                password::get))) {
+            configure("ACL", "SETUSER", "app", "resetpass", ">newer");
+            counter.cut();
+
+            for (int call = 0; call < 200; call++) {
+                assertLasting(() -> store.read(NAME), "WRONGPASS");
+                time.skip(Duration.ofMillis(100));
+            }
+            assertLasting(() -> openSession(store, "refused"), "WRONGPASS");
+            assertThat(counter.connections()).isLessThan(25);
+
+            password.set("newer");
+            time.skip(Duration.ofMillis(500));
+            assertThat(take(store).applied()).isTrue();
+        }
+    }
+
+    @Test
+    void aServerWithoutScriptingIsReportedAtOnce() {
+        useServer("--rename-command", "EVALSHA", "", "--rename-command", "EVAL", "");
+        try (StoreBackend store = open()) {
+            nothingChanged(() -> take(store));
+            assertLasting(() -> take(store), "lacks a command or a script feature");
+        }
+    }
+
+    @Test
+    void aServerThatRejectsACommandInsideAScriptIsNoOutage() {
+        useServer("--rename-command", "ZADD", "");
+        try (StoreBackend store = open()) {
+            assertLasting(() -> take(store), "lacks a command or a script feature");
+
+            configure("ACL", "SETUSER", "default", "-hgetall");
+            assertLasting(() -> take(store), "lacks a permission");
+        }
+    }
+
+    @Test
+    void requestsThatTimeOutWhileWritesArePausedLeaveNoConnections() {
+        try (StoreBackend store = openShort();
+                RedisConsole console = RedisConsole.of(server().url())) {
+            console.ask("CLIENT", "PAUSE", "600000", "WRITE");
+            for (int call = 0; call < 2; call++) {
+                assertThatThrownBy(() -> take(store)).isInstanceOf(LockException.class);
+            }
+
+            Await.until(
+                    "only the console is connected",
+                    () -> console.fact("clients", "connected_clients").equals("1"));
+        }
+    }
+}
