@@ -9,11 +9,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * Makes the directory and the files of a backend, with permissions that fit.
+ * Creates the directory and the files of a backend, with suitable permissions.
  *
- * <p>A new directory is the user's alone. One that exists keeps its mode, and a file in it can be used by the group
- * exactly if the group may write into the directory; so several users share one by a directory with mode 2770. Nothing
- * is ever given to all others.
+ * <p>A new directory is private to the user. An existing one keeps its mode, and its files are accessible to the group
+ * if and only if the group may write to the directory. Several users can therefore share a directory with mode 2770.
+ * Other users never get access.
  */
 final class DataFileCreator {
     private static final Set<PosixFilePermission> OWNER_ONLY_DIRECTORY = PosixFilePermissions.fromString("rwx------");
@@ -22,7 +22,7 @@ final class DataFileCreator {
 
     private DataFileCreator() {}
 
-    /** Makes the directory unless it exists. */
+    /** Creates the directory unless it exists. */
     static void make(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             return;
@@ -34,7 +34,7 @@ final class DataFileCreator {
         }
     }
 
-    /** Makes an empty file in the directory unless it exists. */
+    /** Creates an empty file in the directory unless it exists. */
     static void makeFile(Path file) throws IOException {
         if (Files.exists(file)) {
             return;
@@ -47,11 +47,11 @@ final class DataFileCreator {
             Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY_FILE));
             Path directory = file.getParent();
             if (directory != null && groupMayWrite(directory)) {
-                // Set afterwards, because the mask of the process takes permissions away from a file as it is made.
+                // Set the permissions afterwards, because the umask removes some when the file is created.
                 Files.setPosixFilePermissions(file, GROUP_FILE);
             }
         } catch (FileAlreadyExistsException e) {
-            // Another process was faster, which is as good.
+            // Another process created it first, which is fine.
         }
     }
 

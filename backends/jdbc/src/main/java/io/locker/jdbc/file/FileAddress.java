@@ -13,20 +13,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Where a file backend keeps its things: a directory, and what is in it.
+ * A parsed {@code file:} address.
  *
- * @param directory the directory, absolute
- * @param lookAgain how long a waiter waits at most before it looks again by itself
+ * @param directory the absolute path of the backend's directory
+ * @param lookAgain the maximum interval at which a waiter polls
  */
 record FileAddress(Path directory, Duration lookAgain) {
     private static final String LOOK_AGAIN = "lookAgain";
-    private static final Duration LOOK_AGAIN_UNLESS_SET = Duration.ofMillis(250);
+    private static final Duration DEFAULT_POLL_INTERVAL = Duration.ofMillis(250);
 
-    /** Another user's home, a tilde elsewhere, any variable but HOME at the beginning, and commands. */
-    private static final Pattern UNREAD =
+    /**
+     * Shell syntax that is not expanded: another user's home, a tilde elsewhere, any variable but a leading HOME, and
+     * commands.
+     */
+    private static final Pattern UNSUPPORTED_SYNTAX =
             Pattern.compile("^~[^/]|/~(/|$)|`|\\$\\(|(?!^\\$HOME(/|$)|^\\$\\{HOME}(/|$))\\$[A-Za-z_{]");
 
-    /** Reads an address, with the environment of this process for what it leaves out. */
+    /** Parses an address, taking defaults from this process's environment. */
     static FileAddress of(BackendUri uri) {
         return of(uri, System.getenv(), System.getProperty("user.home", ""));
     }
@@ -34,7 +37,7 @@ record FileAddress(Path directory, Duration lookAgain) {
     static FileAddress of(BackendUri uri, Map<String, String> environment, String home) {
         uri.allowOnly(Set.of(LOOK_AGAIN));
         Duration lookAgain = uri.duration(LOOK_AGAIN, TimeUnit.MILLISECONDS, Duration.ofMillis(1), Duration.ofHours(3))
-                .orElse(LOOK_AGAIN_UNLESS_SET);
+                .orElse(DEFAULT_POLL_INTERVAL);
         return new FileAddress(directory(uri, environment, home), lookAgain);
     }
 
@@ -43,7 +46,7 @@ record FileAddress(Path directory, Duration lookAgain) {
         return directory.resolve("locker.db");
     }
 
-    /** The file of which each living session keeps one byte locked. It stays empty. */
+    /** Returns the empty file in which each live session keeps one byte locked. */
     Path sessions() {
         return directory.resolve("locker.sessions");
     }
@@ -64,7 +67,7 @@ record FileAddress(Path directory, Duration lookAgain) {
         if (path.matches("/[A-Za-z]:.*")) {
             path = path.substring(1);
         }
-        if (UNREAD.matcher(path).find()) {
+        if (UNSUPPORTED_SYNTAX.matcher(path).find()) {
             throw new IllegalArgumentException(
                     "Only a leading ~/ or $HOME/ is expanded in an address; use the full path, or %7E, %24 and %60 for"
                             + " the literal characters. address=" + uri);
@@ -76,7 +79,7 @@ record FileAddress(Path directory, Duration lookAgain) {
         }
     }
 
-    /** The XDG base directory for what outlives a process and is not worth a back-up. */
+    /** Returns the XDG base directory for state that outlives a process but needs no back-up. */
     private static Path stateDirectory(Map<String, String> environment, UserHome user) {
         String state = environment.getOrDefault("XDG_STATE_HOME", "");
         return state.startsWith("/") ? Path.of(state) : user.directory().resolve(".local/state");

@@ -28,14 +28,14 @@ final class FileBackend implements StoreBackend {
      *   reader    reads, which in WAL mode neither wait for writers nor hold them up
      *   keeper    sessions; a commit does not wait for the disk, because a session that a power cut could take away
      *             is dead after it anyway, and a heartbeat should not keep a disk awake
-     *   watcher   looks for wake-ups, on a thread of its own
+     *   watcher   polls for wake-ups, on a thread of its own
      */
 
-    /** What only a backend that orders all locks can do. */
-    private static final Set<Capability> NEED_ONE_ORDER =
+    /** The capabilities that need a total order over all locks. */
+    private static final Set<Capability> NEED_TOTAL_ORDER =
             EnumSet.of(Capability.ATOMIC_MULTI, Capability.DEADLOCK_SEARCH);
 
-    /** More than a lock with its limits of claims and waiters comes to. */
+    /** More than the document of a lock with the maximum number of claims and waiters. */
     private static final int MAX_DOCUMENT = 64 << 20;
 
     private final Capabilities capabilities;
@@ -48,7 +48,7 @@ final class FileBackend implements StoreBackend {
     private FileBackend(FileAddress location, Duration requestTimeout, TimeSource time) {
         FileDatabase database = new FileDatabase(location, requestTimeout);
         Set<Capability> can = EnumSet.allOf(Capability.class);
-        can.removeAll(NEED_ONE_ORDER);
+        can.removeAll(NEED_TOTAL_ORDER);
         capabilities = new Capabilities(can, location.lookAgain(), MAX_DOCUMENT);
         writer = database.connection(Durability.DISK);
         reader = database.connection(Durability.DISK);
@@ -57,10 +57,10 @@ final class FileBackend implements StoreBackend {
         sessions = new FileSessionStore(database, watch, location.sessions(), time);
     }
 
-    /** Opens the backend, and the database with it, so that what is wrong with it is said at once. */
+    /** Opens the backend and its database, so that a problem is reported immediately. */
     static FileBackend open(FileAddress location, Duration requestTimeout, TimeSource time) {
         FileBackend backend = new FileBackend(location, requestTimeout, time);
-        backend.writer.look(sql -> sql.number("select count(*) from locker_lock where name = ''"));
+        backend.writer.query(sql -> sql.number("select count(*) from locker_lock where name = ''"));
         return backend;
     }
 
@@ -77,8 +77,8 @@ final class FileBackend implements StoreBackend {
     @Override
     public LockRecord read(LockName name) {
         sessions.followFileIfIdle();
-        // One statement sees one moment, without a transaction.
-        LockRecord record = reader.look(sql -> new FileRecordStore(sql).read(name));
+        // A single statement reads a consistent state, and needs no transaction.
+        LockRecord record = reader.query(sql -> new FileRecordStore(sql).read(name));
         watch.onRead(record);
         return record;
     }

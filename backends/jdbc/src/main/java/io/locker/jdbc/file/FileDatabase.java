@@ -17,7 +17,7 @@ import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteOpenMode;
 import org.sqlite.jdbc4.JDBC4Connection;
 
-/** The database file: makes it if it is missing, and opens connections to it. */
+/** The database file. Creates it if it is missing, and opens connections to it. */
 final class FileDatabase {
 
     /** What a commit waits for. */
@@ -25,8 +25,8 @@ final class FileDatabase {
         /** The disk has the commit, and every commit before it. */
         DISK("full"),
         /**
-         * The operating system has the commit. Nothing is lost when a process dies. A power cut may take the latest
-         * such commits away, but only from the end: a later commit to the disk takes the earlier ones with it.
+         * The operating system has the commit. Nothing is lost when a process dies. A power cut may undo such commits,
+         * but only the latest: a later commit that is forced to disk also persists the earlier ones.
          */
         SYSTEM("normal");
 
@@ -36,7 +36,7 @@ final class FileDatabase {
             this.pragma = pragma;
         }
 
-        /** Sets a connection to it, between two transactions. */
+        /** Applies this durability to a connection, between two transactions. */
         void applyTo(Connection connection) throws SQLException {
             // Not a prepared statement: a pragma may take effect when it is prepared (https://sqlite.org/pragma.html).
             try (Statement statement = connection.createStatement()) {
@@ -45,7 +45,7 @@ final class FileDatabase {
         }
     }
 
-    /** What is left of the log file after it was once longer, because somebody read for long or wrote a lot. */
+    /** The size to which the write-ahead log is truncated after a long read or many writes made it grow. */
     private static final int LOG_BYTES = 4 << 20;
 
     private final FileAddress location;
@@ -64,7 +64,7 @@ final class FileDatabase {
         return errors;
     }
 
-    /** Makes a connection; it does no I/O until it is used. */
+    /** Creates a connection, which does no I/O until it is used. */
     SqliteTransactionRunner connection(Durability durability) {
         SqliteTransactionRunner made =
                 new SqliteTransactionRunner(whenLocked -> open(durability, whenLocked), errors, requestTimeout);
@@ -73,9 +73,9 @@ final class FileDatabase {
     }
 
     /**
-     * Leaves a file that was removed or replaced while it was in use, for the one that has its name now.
+     * Switches from a file that was removed or replaced while in use to the file that now has its name.
      *
-     * <p>Without this, a client would go on for ever in a file that no other client can find.
+     * <p>Otherwise a client would keep using a file that no other client can find.
      */
     void leaveIfReplaced() {
         @Nullable Object present = identity();
@@ -85,7 +85,9 @@ final class FileDatabase {
         }
     }
 
-    /** What tells the file from another one of the same name; null if there is none or the system does not say. */
+    /**
+     * Returns the key that distinguishes the file from another of the same name; null if it is missing or unavailable.
+     */
     private @Nullable Object identity() {
         try {
             return Files.readAttributes(location.database(), BasicFileAttributes.class)
@@ -119,7 +121,7 @@ final class FileDatabase {
         }
     }
 
-    /** The driver declares every exception, and throws its own, link errors, and those of the file system. */
+    /** The driver declares Exception, and throws its own exceptions, linkage errors and file system errors. */
     private void loadLibrary() {
         try {
             SqliteLibraryLoader.load();
@@ -154,7 +156,7 @@ final class FileDatabase {
         SQLiteConfig config = new SQLiteConfig();
         config.resetOpenMode(SQLiteOpenMode.CREATE);
         config.setGetGeneratedKeys(false);
-        // As a URI, so that no character of the path is taken for the beginning of parameters.
+        // Use a URI, so that no character of the path is mistaken for the start of parameters.
         String uri = "file:" + location.database().toUri().getRawPath();
         return new JDBC4Connection("jdbc:sqlite:" + uri, uri, config.toProperties());
     }

@@ -11,12 +11,12 @@ import java.util.Set;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** Turns what SQLite and the file system say into sentences that tell what is known and what to do. */
+/** Translates errors of SQLite and the file system into exceptions that say what is known and what to do. */
 final class FileErrors {
     private static final int FULL = SQLiteErrorCode.SQLITE_FULL.code;
     private static final String ANYTHING_ELSE = "The database file could not be used.";
 
-    /** By the primary code, the lowest byte of what SQLite answers. */
+    /** The messages by primary result code, which is the lowest byte of SQLite's code. */
     private static final Map<Integer, String> SENTENCES = Map.of(
             SQLiteErrorCode.SQLITE_BUSY.code,
             "Another process kept the database file locked for the whole request timeout; check for a stopped or hung"
@@ -39,7 +39,7 @@ final class FileErrors {
             SQLiteErrorCode.SQLITE_IOERR.code,
             "The operating system failed to read or write the database file; check the disk and the system log.");
 
-    /** What stays so until somebody mends it. */
+    /** The errors that persist until an operator fixes them. */
     private static final Set<Integer> LASTING = Set.of(
             SQLiteErrorCode.SQLITE_READONLY.code,
             SQLiteErrorCode.SQLITE_CANTOPEN.code,
@@ -53,7 +53,7 @@ final class FileErrors {
         this.path = path;
     }
 
-    /** What to throw when it is certain that nothing was changed. */
+    /** Returns the exception for a failure that certainly changed nothing. */
     BackendUnavailableException unavailable(SQLException cause) {
         String sentence = SENTENCES.getOrDefault(hasNoRoom(cause) ? FULL : primary(cause), ANYTHING_ELSE);
         return LASTING.contains(primary(cause))
@@ -61,7 +61,7 @@ final class FileErrors {
                 : new BackendUnavailableException(sentence + fields(cause), cause);
     }
 
-    /** What to throw when the file of the sessions' locks, which is not SQLite's, cannot be used. */
+    /** Returns the exception for an unusable session lock file, which does not belong to SQLite. */
     BackendUnavailableException locksUnavailable(IOException cause) {
         return BackendUnavailableException.lasting(
                 "The file locker.sessions cannot be used; this user needs write permission for the directory and every"
@@ -69,16 +69,16 @@ final class FileErrors {
                 cause);
     }
 
-    /** What to throw with a sentence of the caller's. */
+    /** Returns an exception with the given message. */
     BackendUnavailableException unavailable(String sentence) {
         return BackendUnavailableException.lasting(sentence + " path=" + path, null);
     }
 
     /**
-     * What to throw when the commit itself failed.
+     * Returns the exception for a failed commit.
      *
-     * <p>A full disk and a lock that was not had leave no commit record behind. After any other fault the record may be
-     * in the log file although the operating system reported an error, and the next process that recovers the log would
+     * <p>A full disk and a busy database lock leave no commit record behind. After any other fault the record may be in
+     * the log file although the operating system reported an error, and the next process that recovers the log would
      * find it.
      */
     LockException atCommit(SQLException cause) {
@@ -90,7 +90,7 @@ final class FileErrors {
                 "The commit failed, and may or may not have taken effect." + fields(cause), cause);
     }
 
-    /** Whether another process had a lock, which leaves the connection as it was. */
+    /** Returns whether another process held a database lock, which leaves the connection usable. */
     static boolean isLocked(SQLException cause) {
         return primary(cause) == SQLiteErrorCode.SQLITE_BUSY.code;
     }
@@ -102,7 +102,7 @@ final class FileErrors {
         return " path=" + path + " code=" + code + " detail=" + cause.getMessage();
     }
 
-    /** Where there is no room for the shared memory, SQLite calls it a fault of the operating system. */
+    /** If the disk has no room for the shared memory file, SQLite reports an I/O error. */
     private static boolean hasNoRoom(SQLException cause) {
         return cause instanceof SQLiteException e && e.getResultCode() == SQLiteErrorCode.SQLITE_IOERR_SHMSIZE;
     }

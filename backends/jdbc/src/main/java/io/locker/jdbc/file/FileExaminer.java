@@ -36,7 +36,7 @@ final class FileExaminer {
         checkup.sound(Check.CLOCK, "The store uses this machine's clock.");
     }
 
-    /** Judges a type of file system. */
+    /** Reports whether a type of file system is suitable. */
     static void judge(String type, Checkup checkup) {
         String field = " fileSystem=" + type;
         if (SHARED.matcher(type).matches()) {

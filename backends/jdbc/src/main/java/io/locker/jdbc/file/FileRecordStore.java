@@ -21,10 +21,10 @@ final class FileRecordStore {
     static final String CLOCK = "cast(round(unixepoch('subsec') * 1000) as integer) * 1000";
 
     /*
-     * Numbers are drawn while the transaction has the write lock of the database, so a later transaction draws greater
-     * ones. They follow the clock, so that they also grow when the file was lost or its last commits were; and they
-     * never go back with it. A clock beyond the year 2112 is not believed, because it would use up the numbers below
-     * 2^53.
+     * Returns the SQL expression that advances the counter. Numbers are assigned under the database's write lock, so a
+     * later transaction gets greater ones. They follow the clock, so that they still increase after the file or its
+     * last commits were lost, but they never go back with it. A clock beyond the year 2112 is ignored, because it would
+     * exhaust the numbers below 2^53.
      */
     static String counterRaisedBy(String howMany) {
         return "max(revision + " + howMany + ", min(" + CLOCK + ", 1 << 52))";
@@ -63,10 +63,10 @@ final class FileRecordStore {
     }
 
     /**
-     * Numbers drawn from the one counter of the database.
+     * Numbers taken from the database's single counter.
      *
      * @param last the greatest of them
-     * @param at the clock when they were drawn
+     * @param at the clock's time when they were taken
      */
     record Drawn(long last, long at) {
 
@@ -89,13 +89,13 @@ final class FileRecordStore {
         return withInbox(found, inbox);
     }
 
-    /** Reads the record, which stands in every row, and the entry of the inbox beside it. */
+    /** Reads the record, which every row repeats, and the row's inbox entry. */
     private static LockRecord readRow(ResultSet row, List<InboxEntry> inbox) throws SQLException {
         @Nullable String id = row.getString(5);
         if (id != null) {
             inbox.add(new InboxEntry(id, row.getString(6)));
         }
-        // The document may be long, and once is enough.
+        // The document may be long, so read it only from the first row.
         return inbox.size() > 1 ? LockRecord.ABSENT : readDocument(row);
     }
 
@@ -134,7 +134,7 @@ final class FileRecordStore {
 
     List<LockName> names(String prefix, String after, int limit) throws SQLException {
         List<LockName> names = new ArrayList<>();
-        // Names with one prefix stand together, so the first one without it ends the page.
+        // Names with the same prefix are adjacent, so the first one without it ends the page.
         for (String name : sql.all(row -> row.getString(1), NAMES, after, prefix, limit)) {
             if (!name.startsWith(prefix)) {
                 break;

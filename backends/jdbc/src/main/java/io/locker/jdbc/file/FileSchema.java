@@ -10,10 +10,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Makes the tables of a new database, and refuses a database that is somebody else's.
+ * Creates the tables of a new database, and refuses a database of another program.
  *
- * <p>SQLite keeps two numbers in the header of a database for this purpose: whose it is, and which version of its
- * tables.
+ * <p>SQLite keeps two numbers in the database header for this purpose: the application id, and the schema version.
  */
 final class FileSchema {
     private static final int OURS = 0x4C434B52;
@@ -30,7 +29,7 @@ final class FileSchema {
             this.sentence = sentence;
         }
 
-        /** What to tell the user. */
+        /** Returns the message for the user. */
         String sentence() {
             return sentence;
         }
@@ -45,7 +44,8 @@ final class FileSchema {
     }
 
     /**
-     * Makes the tables if there are none; one process does, if many come at once. After a fault, close the connection.
+     * Creates the tables if there are none; of concurrent processes, only one does. After a failure, close the
+     * connection.
      */
     void prepare() throws SQLException, UnusableDatabaseException {
         if (isPreparedAtOneMoment()) {
@@ -65,7 +65,10 @@ final class FileSchema {
         }
     }
 
-    /** SQLite does not wait here as it does elsewhere when another process is just doing the same. */
+    /**
+     * Enables the write-ahead log. Here SQLite does not wait, as it does elsewhere, if another process is doing the
+     * same.
+     */
     private void turnOnLog(Statement statement) throws SQLException {
         for (int times = 0; ; times++) {
             try {
@@ -79,7 +82,7 @@ final class FileSchema {
         }
     }
 
-    /** Another process may be making the tables just now: half of its work is not to be seen. */
+    /** Checks in one transaction, so that another process's half-created tables are not visible. */
     private boolean isPreparedAtOneMoment() throws SQLException, UnusableDatabaseException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("begin");
@@ -90,7 +93,7 @@ final class FileSchema {
     }
 
     private boolean isPrepared() throws SQLException, UnusableDatabaseException {
-        // In one statement, so that all three are of one moment while another process makes the tables.
+        // One statement, so that all three values are consistent while another process creates the tables.
         try (Statement statement = connection.createStatement();
                 ResultSet header = statement.executeQuery("select (select application_id from pragma_application_id),"
                         + " (select user_version from pragma_user_version), count(*) from sqlite_schema")) {

@@ -20,14 +20,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The sessions of the file backend: a row with a heartbeat, and one byte of a file that the process keeps locked.
+ * The sessions of the file backend. Each is a row with a heartbeat, and one byte of a file that its process keeps
+ * locked.
  *
- * <p>Who gets the lock of another session knows that its process has ended, and buries it at once. While the process
- * lives, but does not run, its heartbeat stands still, and whoever has watched that for the whole time to live buries
- * it too.
+ * <p>A client that can lock another session's byte knows that its process has ended, and removes the session
+ * immediately. If the process is alive but frozen, its heartbeat stops, and a client that has observed this for a whole
+ * lease removes the session too.
  */
 final class FileSessionStore implements StoreSessions {
-    /** So many pages may lie about unused, a few megabytes. */
+    /** The number of unused pages that is tolerated, which is a few megabytes. */
     private static final int UNUSED_PAGES = 1_000;
 
     private static final String OPEN = "insert into locker_session (id, number, beat, time_to_live, opened_at, holder)"
@@ -46,7 +47,7 @@ final class FileSessionStore implements StoreSessions {
     private final Path lockFile;
     private final StalledHeartbeatDetector observer;
 
-    /** Sessions of this client, and what they keep locked. */
+    /** This client's sessions, and the byte that each keeps locked. */
     private final Map<String, LockedByte> own = new ConcurrentHashMap<>();
 
     FileSessionStore(FileDatabase database, FileWakeUpPoller watch, Path lockFile, TimeSource time) {
@@ -85,7 +86,7 @@ final class FileSessionStore implements StoreSessions {
     private LockedByte record(SqliteStatementRunner sql, NewSession session, List<LockedByte> taken)
             throws SQLException {
         Drawn drawn = Drawn.numbers(sql, 1);
-        // The lock before the commit, so that nobody ever finds the session without it.
+        // Lock the byte before the commit, so that no client ever sees the session without its lock.
         LockedByte locked = lock(drawn.last());
         taken.add(locked);
         long timeToLive = session.timeToLive().toMillis();
@@ -118,18 +119,18 @@ final class FileSessionStore implements StoreSessions {
         try {
             repeatable(() -> connection.write(sql -> end(sql, session)));
         } finally {
-            // Also if the row stays: without its lock, whoever looks next buries it.
+            // Unlock even if the row remains; the next client that checks will then remove it.
             leave(session);
         }
     }
 
-    /** Ends all sessions of this client, and uses the database no more. */
+    /** Ends all sessions of this client, and stops using the database. */
     void close() {
         for (String session : own.keySet()) {
             try {
                 close(session);
             } catch (BackendUnavailableException e) {
-                // It is dead without its lock, and there is nobody left to be told.
+                // Without its lock the session is dead anyway, and the closed client has no caller to notify.
             }
         }
         connection.close();
@@ -151,16 +152,16 @@ final class FileSessionStore implements StoreSessions {
         return dead;
     }
 
-    /** Buries the sessions whose processes have ended, so that no row is left of those that nobody asks about. */
+    /** Removes the sessions whose processes have ended, including those that no client asks about. */
     void sweep() {
         expireRows(connection.read(sql -> sql.all(FileSessionStore::row, FIND_ALL)));
     }
 
-    /** Gives pages back to the file system that many locks once filled. */
+    /** Returns unused pages to the file system, after many locks have been removed. */
     void shrink() {
-        long unused = connection.look(sql -> sql.number("pragma freelist_count"));
+        long unused = connection.query(sql -> sql.number("pragma freelist_count"));
         if (unused > UNUSED_PAGES) {
-            connection.look(sql -> sql.runToEnd("pragma incremental_vacuum(" + UNUSED_PAGES + ")"));
+            connection.query(sql -> sql.runToEnd("pragma incremental_vacuum(" + UNUSED_PAGES + ")"));
         }
     }
 
@@ -180,7 +181,7 @@ final class FileSessionStore implements StoreSessions {
             throw errors.locksUnavailable(e);
         }
         List<Row> over = rows.stream()
-                .filter(row -> free.contains(row.number) || observer.stoodStill(row.id, row.beat, row.timeToLive))
+                .filter(row -> free.contains(row.number) || observer.isStalled(row.id, row.beat, row.timeToLive))
                 .toList();
         return over.isEmpty() ? Set.of() : repeatable(() -> connection.write(sql -> bury(sql, over, free)));
     }
@@ -188,7 +189,7 @@ final class FileSessionStore implements StoreSessions {
     private static Set<String> bury(SqliteStatementRunner sql, List<Row> over, Set<Long> free) throws SQLException {
         Set<String> dead = new HashSet<>();
         for (Row row : over) {
-            // A process that has ended cannot beat again; one that stood still may just have gone on.
+            // A process that has ended cannot send another heartbeat, but a frozen one may just have resumed.
             if (free.contains(row.number) || sql.change(END_IF_STILL, row.id, row.beat) > 0) {
                 end(sql, row.id);
                 dead.add(row.id);
@@ -216,7 +217,7 @@ final class FileSessionStore implements StoreSessions {
         }
     }
 
-    /** Locks the byte anew if the file was replaced, or its channel closed, by somebody who should not have. */
+    /** Locks the byte again if other code has wrongly replaced the file or closed its channel. */
     private void keepLocked(String session) {
         LockedByte locked = own.get(session);
         try {
@@ -236,7 +237,7 @@ final class FileSessionStore implements StoreSessions {
         }
     }
 
-    /** Runs a call whose repetition does no harm, so that an unknown outcome is no other than none. */
+    /** Runs a call that is safe to repeat, and therefore reports an unknown outcome as an ordinary failure. */
     private static <T> T repeatable(Supplier<T> call) {
         try {
             return call.get();
@@ -249,7 +250,7 @@ final class FileSessionStore implements StoreSessions {
         return new Row(row.getString(1), row.getLong(2), row.getLong(3), Duration.ofMillis(row.getLong(4)));
     }
 
-    /** A session as it was found. */
+    /** A session's row as it was read. */
     private record Row(String id, long number, long beat, Duration timeToLive) {}
 
     /** The byte that a session of this client keeps locked. */

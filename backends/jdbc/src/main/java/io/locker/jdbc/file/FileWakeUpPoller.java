@@ -21,14 +21,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the wake-ups of this client's sessions, on one thread that lives while there are sessions.
+ * Delivers the wake-ups of this client's sessions, on one thread that runs while there are sessions.
  *
- * <p>Between sessions of one client a wake-up goes from thread to thread. From other clients it comes as a row of the
- * database, written by the transaction that it tells of. SQLite keeps a number in shared memory that changes with each
- * commit of another connection; reading it is cheap, and only when it has changed are the rows looked for.
+ * <p>Between sessions of one client, a wake-up is passed in memory. From another client it arrives as a row in the
+ * database, written by the transaction that it announces. SQLite keeps a version number in shared memory that changes
+ * with each commit of another connection. Reading it is cheap, and the rows are queried only when it has changed.
  *
- * <p>How often it reads depends on what this client does. One that only holds, or does nothing, reads ten times a
- * second whatever the others write. One that takes or awaits locks reads more often, and most often while locks change.
+ * <p>The polling rate depends on what this client does. One that only holds locks, or is idle, polls ten times a second
+ * whatever the others write. One that takes or awaits locks polls more often, and most often while locks change.
  * Heartbeats change no lock.
  */
 final class FileWakeUpPoller {
@@ -40,16 +40,16 @@ final class FileWakeUpPoller {
     private static final long FIRST_CHORES_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long CHORES_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** How long after a change the next one is expected at any moment. */
+    /** How long after a change the poller expects another one at any moment. */
     private static final long EXPECTANT_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** No version of the database: it was not asked yet, or could not be. */
+    /** The version of a database that has not been queried yet, or could not be. */
     private static final long NONE = -1;
 
     private static final long BLIND = -2;
 
     /** A waiter far back in the queue reads its lock after eight times {@code lookAgain}, and is active meanwhile. */
-    private static final int ACTIVE_LOOKS = 9;
+    private static final int ACTIVE_POLLS = 9;
 
     private static final String COUNTER = "select coalesce(max(revision), 0) from locker_lock where name = ''";
     private static final String WOKEN =
@@ -63,14 +63,14 @@ final class FileWakeUpPoller {
     private final Map<String, ListeningSession> sessions = new ConcurrentHashMap<>();
     private final Queue<WakeUp> own = new ConcurrentLinkedQueue<>();
 
-    /** Guards the beginning and the end of the thread, so that no session is left without one. */
-    private final ReentrantLock life = new ReentrantLock();
+    /** Guards starting and stopping the thread, so that no session is left without one. */
+    private final ReentrantLock threadMutex = new ReentrantLock();
 
     private volatile @Nullable Thread thread;
 
     private volatile long activeUntil = System.nanoTime();
 
-    /** What the database answered last; used by the thread alone, like the next fields. */
+    /** The last version read from the database. Confined to the thread, like the following fields. */
     private long version = NONE;
 
     private long counter;
@@ -78,22 +78,22 @@ final class FileWakeUpPoller {
     private long choresDueAt;
 
     /**
-     * Makes a watch that has nothing to do yet.
+     * Creates an idle poller.
      *
-     * @param connection for this alone
-     * @param chores what else the thread does, when it begins and from time to time; may throw that the database is
+     * @param connection a connection for this poller alone
+     * @param chores maintenance that the thread runs at its start and periodically; may throw if the database is
      *     unavailable
      * @param lookAgain how often a waiter reads its lock
      */
     FileWakeUpPoller(SqliteTransactionRunner connection, Runnable chores, Duration lookAgain) {
-        activeNanos = Math.max(TimeUnit.SECONDS.toNanos(1), ACTIVE_LOOKS * lookAgain.toNanos());
+        activeNanos = Math.max(TimeUnit.SECONDS.toNanos(1), ACTIVE_POLLS * lookAgain.toNanos());
         this.connection = connection;
         this.chores = chores;
     }
 
     /** Begins to deliver the wake-ups of a session. */
     void listen(String session, WakeListener listener) {
-        life.lock();
+        threadMutex.lock();
         try {
             sessions.put(session, new ListeningSession(listener));
             if (thread == null) {
@@ -102,7 +102,7 @@ final class FileWakeUpPoller {
                 fresh.start();
             }
         } finally {
-            life.unlock();
+            threadMutex.unlock();
         }
     }
 
@@ -132,21 +132,21 @@ final class FileWakeUpPoller {
         }
     }
 
-    /** Delivers no more to a session. */
+    /** Stops the delivery to a session. */
     void forget(String session) {
         if (sessions.remove(session) != null) {
             LockSupport.unpark(thread);
         }
     }
 
-    /** Delivers no more to anybody, and closes the connection. */
+    /** Stops all delivery, and closes the connection. */
     void close() {
         sessions.clear();
         LockSupport.unpark(thread);
         connection.close();
     }
 
-    /** Returns those that this client cannot wake by itself. */
+    /** Returns the sessions that belong to other clients. */
     Set<String> others(Set<String> wake) {
         if (wake.isEmpty() || sessions.keySet().containsAll(wake)) {
             return wake.isEmpty() ? wake : Set.of();
@@ -156,7 +156,7 @@ final class FileWakeUpPoller {
         return others;
     }
 
-    /** Wakes this client's own sessions among these. */
+    /** Wakes those of the given sessions that belong to this client. */
     void wakeOwn(LockName name, Set<String> wake) {
         boolean any = false;
         for (String session : wake) {
@@ -195,12 +195,12 @@ final class FileWakeUpPoller {
     private void run() {
         changedAt = System.nanoTime();
         choresDueAt = changedAt + FIRST_CHORES_NANOS;
-        long rest = QUIET_NANOS;
+        long pause = QUIET_NANOS;
         while (!ended()) {
-            // First a rest, so that a process that has only a moment's work does not pay for what it does not need.
-            LockSupport.parkNanos(this, rest);
+            // Pause first, so that a short-lived process does not pay for polling that it does not need.
+            LockSupport.parkNanos(this, pause);
             deliverOwn();
-            rest = look();
+            pause = poll();
             doChoresIfDue();
         }
     }
@@ -214,7 +214,7 @@ final class FileWakeUpPoller {
         try {
             chores.run();
         } catch (BackendUnavailableException e) {
-            // There is a next time, and whoever needs the database now is told by the call that needs it.
+            // The next round retries, and any call that needs the database reports the failure itself.
         }
     }
 
@@ -222,7 +222,7 @@ final class FileWakeUpPoller {
         if (!sessions.isEmpty()) {
             return false;
         }
-        life.lock();
+        threadMutex.lock();
         try {
             if (sessions.isEmpty()) {
                 own.clear();
@@ -231,7 +231,7 @@ final class FileWakeUpPoller {
             }
             return false;
         } finally {
-            life.unlock();
+            threadMutex.unlock();
         }
     }
 
@@ -244,18 +244,18 @@ final class FileWakeUpPoller {
         }
     }
 
-    /** Looks once, and returns how long to rest. */
-    long look() {
+    /** Polls once, and returns how long to pause. */
+    long poll() {
         long before = version;
         long counterBefore = counter;
         try {
-            List<StoredWakeUp> rows = connection.look(this::rows);
+            List<StoredWakeUp> rows = connection.query(this::rows);
             for (StoredWakeUp row : rows) {
                 row.listening.listener.wake(row.name);
                 row.listening.delivered = row.drawnAt;
             }
         } catch (BackendUnavailableException e) {
-            // Those who wait look again by themselves, and their own calls tell them what is wrong.
+            // Waiters poll their locks themselves, and their own calls report the failure.
             version = BLIND;
             return BLIND_NANOS;
         }
@@ -274,20 +274,20 @@ final class FileWakeUpPoller {
 
     private List<StoredWakeUp> rows(SqliteStatementRunner sql) throws SQLException {
         boolean idle = isIdle(System.nanoTime());
-        // The version before the rows: what is committed between the two changes it again for the next look. An idle
+        // Read the version before the rows, so that a commit in between changes it again for the next poll. An idle
         // client with one session skips it: that statement costs as much as the query that it might save.
         long present = idle && sessions.size() == 1 ? NONE : sql.number("pragma data_version");
         boolean changed = present == NONE || present != version;
         List<StoredWakeUp> rows = new ArrayList<>();
         for (Map.Entry<String, ListeningSession> entry : sessions.entrySet()) {
             ListeningSession listening = entry.getValue();
-            if (changed || !listening.looked) {
+            if (changed || !listening.queried) {
                 rows.addAll(sql.all(
                         row -> new StoredWakeUp(listening, new LockName(row.getString(1)), row.getLong(2)),
                         WOKEN,
                         entry.getKey(),
                         listening.delivered));
-                listening.looked = true;
+                listening.queried = true;
             }
         }
         if (changed && !idle) {
@@ -303,7 +303,7 @@ final class FileWakeUpPoller {
     /** A wake-up that another client left in the database. */
     private record StoredWakeUp(ListeningSession listening, LockName name, long drawnAt) {}
 
-    /** One session that is listened for. */
+    /** A session for which wake-ups are delivered. */
     private static final class ListeningSession {
         private final WakeListener listener;
 
@@ -313,8 +313,8 @@ final class FileWakeUpPoller {
         /** The counter up to which delivered rows were removed. */
         private volatile long cleaned;
 
-        /** Whether the rows were ever looked for; used by the thread alone. */
-        private boolean looked;
+        /** Whether the rows were queried at least once; confined to the thread. */
+        private boolean queried;
 
         ListeningSession(WakeListener listener) {
             this.listener = listener;

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A directory whose name is an address to the letter, with its tilde, blank or quotation marks. Version 0.1 kept locks
- * there; whoever still uses it and whoever goes where the address leads would hold a lock at the same time.
+ * Detects a directory that is named after the literal address, with its tilde, spaces or quotation marks. Version 0.1
+ * kept locks there. A client that still uses it and one that uses the expanded address could hold the same lock at
+ * once.
  */
 final class LiteralPathDirectoryCheck {
-    /** What stood around a path and was taken for a part of it. */
+    /** The characters around a path that earlier versions treated as part of it. */
     private static final List<UnaryOperator<String>> FORMS = List.of(
             path -> path,
             path -> path + ' ',
@@ -28,11 +29,11 @@ final class LiteralPathDirectoryCheck {
     private LiteralPathDirectoryCheck() {}
 
     /**
-     * Refuses an address for which there is such a directory.
+     * Refuses an address for which such a directory exists.
      *
      * @param uri the address
-     * @param location where it leads
-     * @throws IllegalArgumentException if there is one; says which, and what to do
+     * @param location the parsed address
+     * @throws IllegalArgumentException if such a directory exists; the message names it and the remedy
      */
     static void refuse(BackendUri uri, FileAddress location) {
         for (UnaryOperator<String> form : FORMS) {
@@ -57,7 +58,7 @@ final class LiteralPathDirectoryCheck {
         }
     }
 
-    /** As it can be written into an address, with what cannot be seen. */
+    /** Percent-encodes a path for use in an address, which also reveals invisible characters. */
     private static String encoded(Path path) {
         return URLEncoder.encode(path.toString(), StandardCharsets.UTF_8)
                 .replace("+", "%20")

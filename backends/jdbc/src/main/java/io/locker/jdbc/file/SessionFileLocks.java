@@ -14,20 +14,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The operating system's word on who is alive: each session keeps one byte of a file locked, and the system frees it
- * when the process ends, however it ends.
+ * Uses the operating system to detect live sessions: each keeps one byte of a file locked, and the system unlocks it
+ * when the process ends for any reason.
  *
- * <p>For all threads; no call waits for another process.
+ * <p>Thread-safe. No call waits for another process.
  */
 final class SessionFileLocks {
 
     /*
-     * On POSIX systems these locks belong to the process, not to the open file: when a process closes any descriptor
-     * of the file, all of its locks on that file are gone, whichever descriptor they were taken through. So there is
-     * one channel per file in the whole process, which all clients share, and it is never closed.
+     * On POSIX systems these locks belong to the process, not to the open file: when a process closes any descriptor of
+     * the file, all of its locks on that file are gone, whichever descriptor they were taken through. So there is one
+     * channel per file in the whole process, which all clients share, and it is never closed.
      *
      * A channel closes itself when a thread is interrupted inside a call that may block. So only tryLock is used, which
-     * does not block and minds no interrupt; lock would end the lives of all sessions of the process.
+     * does not block and ignores interrupts; lock could end all sessions of the process.
      */
 
     /** Every file by its identity, so that two paths to one file do not open it twice. */
@@ -37,7 +37,7 @@ final class SessionFileLocks {
 
     private final FileChannel channel;
 
-    /** Java refuses two locks of one process on a byte, also shared ones. */
+    /** Java refuses two locks on the same byte within one process, even shared ones. */
     private final ReentrantLock probing = new ReentrantLock();
 
     private final Map<Long, FileLock> held = new ConcurrentHashMap<>();
@@ -46,11 +46,11 @@ final class SessionFileLocks {
         this.channel = channel;
     }
 
-    /** Returns the locks of a file, which is made if it is missing. */
+    /** Returns the locks of a file, which is created if it is missing. */
     static SessionFileLocks of(Path file) throws IOException {
         OPENING.lock();
         try {
-            // Making a file opens and closes it; under this lock, nobody can have taken a lock on it before.
+            // Creating a file opens and closes it. Under this mutex, no thread can have locked it before.
             DataFileCreator.makeFile(file);
             Object key = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
             Object identity = key == null ? file.toRealPath() : key;
@@ -65,20 +65,22 @@ final class SessionFileLocks {
         }
     }
 
-    /** Says whether no session has a byte. The probe is a shared lock, which does not disturb other probes. */
+    /**
+     * Returns whether no session has locked a byte. The probe is a shared lock, which does not disturb other probes.
+     */
     boolean isFree(long number) throws IOException {
         probing.lock();
         try (FileLock probe = channel.tryLock(number, 1, true)) {
             return probe != null;
         } catch (OverlappingFileLockException e) {
-            // A session of this process has it.
+            // A session of this process has locked it.
             return false;
         } finally {
             probing.unlock();
         }
     }
 
-    /** Gives a byte back; one that this process does not have is no fault. */
+    /** Unlocks a byte; does nothing if this process has not locked it. */
     void release(long number) throws IOException {
         FileLock lock = held.remove(number);
         if (lock != null) {
@@ -86,7 +88,7 @@ final class SessionFileLocks {
         }
     }
 
-    /** Locks a byte for a session, unless somebody has it. */
+    /** Locks a byte for a session; returns false if it is already locked. */
     boolean take(long number) throws IOException {
         try {
             FileLock lock = channel.tryLock(number, 1, false);
@@ -95,7 +97,7 @@ final class SessionFileLocks {
             }
             return lock != null;
         } catch (OverlappingFileLockException e) {
-            // This process has it.
+            // This process has already locked it.
             return false;
         }
     }

@@ -11,16 +11,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A swap that is alone with its lock: nobody is to be woken, and the inbox is empty before and after. One statement
- * then does what {@link FileRecordStore} does in five, and is a transaction by itself.
+ * A fast path for an uncontended swap: no session needs a wake-up, and the inbox is empty before and after. One
+ * statement then does what {@link FileRecordStore} does in five, and is its own transaction.
  *
- * <p>It changes nothing if the revision or the inbox is not as it should be. What they are instead, and whether the
- * swap can be applied all the same, {@link FileRecordStore} finds out.
+ * <p>It changes nothing if the revision or the inbox is not as expected. {@link FileRecordStore} then reads their
+ * actual state, and decides whether the swap can still be applied.
  */
 final class SingleStatementSwap {
     private static final String NO_REQUEST = "not exists (select 1 from locker_inbox where name = ?1)";
 
-    /** Two rows: the counter, which draws the number, and the document. */
+    /** Writes two rows: the counter, which supplies the revision, and the document. */
     private static final String WRITE = "insert into locker_lock (name, revision, written_at, document)"
             + " select new.column1, drawn.revision, drawn.at, new.column2"
             + " from (select " + FileRecordStore.counterRaisedBy("1") + " as revision, " + CLOCK + " as at"
@@ -29,7 +29,7 @@ final class SingleStatementSwap {
             + " on conflict (name) do update set revision = excluded.revision, written_at = excluded.written_at,"
             + " document = excluded.document returning revision, written_at";
 
-    /** It draws no number: the next document will, and has a greater one than this. */
+    /** A removal needs no revision, because the next document gets a greater one anyway. */
     private static final String REMOVE =
             "delete from locker_lock where name = ?1 and revision = ?2 and " + NO_REQUEST + " returning " + CLOCK;
 
@@ -39,7 +39,7 @@ final class SingleStatementSwap {
         this.connection = connection;
     }
 
-    /** Swaps if nothing is in the way, and durably; null if something is, and nothing was changed. */
+    /** Swaps durably if the lock is uncontended; otherwise changes nothing and returns null. */
     @Nullable
     SwapResult tryOnce(Swap swap) {
         if (!swap.taken().ids().isEmpty()) {

@@ -6,11 +6,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.sqlite.BusyHandler;
 
 /**
- * Waits for a lock of the database that another process has, in short steps, until the request timeout.
+ * Waits in short steps, until the request timeout, for a database lock that another process holds.
  *
- * <p>SQLite has no queue for its lock, so whoever looks more often gets it sooner. Its own handler waits up to a tenth
- * of a second between two looks, in which a hundred transactions of others may pass by; here the steps stay near the
- * length of one transaction, and differ so that two waiters do not meet for ever.
+ * <p>SQLite has no queue for its lock, so the process that retries most often gets it soonest. SQLite's own handler
+ * waits up to a tenth of a second between attempts, during which a hundred other transactions may run. Here the steps
+ * stay close to the length of one transaction, and vary so that two waiters do not keep colliding.
  */
 final class SqliteBusyHandler extends BusyHandler {
     private static final long SHORTEST_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
@@ -20,13 +20,13 @@ final class SqliteBusyHandler extends BusyHandler {
     private long deadlineNanos;
     private boolean interrupted;
 
-    /** Begins a call that may wait until a moment of {@link System#nanoTime()}. */
+    /** Begins a call that may wait until a deadline of {@link System#nanoTime()}. */
     void begin(long deadline) {
         deadlineNanos = deadline;
         interrupted = false;
     }
 
-    /** Ends the call, and says whether the thread was interrupted while it waited. */
+    /** Ends the call, and returns whether the thread was interrupted while it waited. */
     boolean end() {
         return interrupted;
     }
@@ -36,7 +36,7 @@ final class SqliteBusyHandler extends BusyHandler {
         return waitABit(timesBefore) ? 1 : 0;
     }
 
-    /** Waits one step, or says that there is no time left. */
+    /** Waits for one step; returns false if no time is left. */
     boolean waitABit(int timesBefore) {
         // A pending interrupt would end every park at once and make this a busy loop.
         interrupted |= Thread.interrupted();

@@ -11,12 +11,12 @@ import org.sqlite.SQLiteJDBCLoader;
 import org.sqlite.util.LibraryLoaderUtil;
 
 /**
- * Loads SQLite's native library out of the driver's jar.
+ * Loads SQLite's native library from the driver's jar.
  *
- * <p>Left to itself, the driver leaves a copy in the temporary directory for each process that is killed, compares what
- * it has written byte by byte, which takes longer than all else together, and gives up where that directory may not
- * hold programs. Here the copy is private, is removed as soon as it is loaded, and goes to the user's cache directory
- * if the temporary one will not do. Whoever sets one of the driver's own properties gets what the driver does.
+ * <p>By default, the driver leaves a copy in the temporary directory for each process that is killed. It also verifies
+ * its copy byte by byte, which takes longer than everything else together, and fails if that directory forbids
+ * executables. Here the copy is private, is deleted as soon as it is loaded, and goes to the user's cache directory if
+ * the temporary one is unusable. If one of the driver's own properties is set, the driver's default behaviour applies.
  */
 final class SqliteLibraryLoader {
     private static final String PATH = "org.sqlite.lib.path";
@@ -59,13 +59,13 @@ final class SqliteLibraryLoader {
         places.add(Path.of(System.getProperty("java.io.tmpdir")));
         String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
         Path second = cache.startsWith("/") ? Path.of(cache) : Path.of(System.getProperty("user.home"), ".cache");
-        if (second.isAbsolute()) { // it is not for a user whom the system does not know
+        if (second.isAbsolute()) { // the home is not absolute for a user unknown to the system
             places.add(second);
         }
         return places;
     }
 
-    /** Loads from a copy below a directory; says whether that was possible. */
+    /** Loads the library from a copy below a directory, and returns whether that succeeded. */
     private static boolean loadCopyIn(Path place) throws Exception {
         Path directory;
         try {
@@ -76,7 +76,7 @@ final class SqliteLibraryLoader {
         }
         Path copy = directory.resolve(LibraryLoaderUtil.getNativeLibName());
         try {
-            // Where a file system may not hold programs, the system calls no file on it executable.
+            // On a file system that forbids executables, no file is reported as executable.
             return write(copy) && copy.toFile().setExecutable(true) && Files.isExecutable(copy) && loadFrom(copy);
         } finally {
             remove(copy);
@@ -109,7 +109,7 @@ final class SqliteLibraryLoader {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            // Some systems keep a library that is in use; the copy then goes with the process.
+            // Some systems cannot delete a library that is in use, so delete it when the process exits.
             file.toFile().deleteOnExit();
         }
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The statements of one SQLite connection, prepared once and kept. For one thread at a time. */
 final class SqliteStatementRunner {
 
-    /** Reads the present row of a result. */
+    /** Reads the current row of a result. */
     interface Row<T> {
         T read(ResultSet row) throws SQLException;
     }
@@ -26,7 +26,7 @@ final class SqliteStatementRunner {
         this.connection = connection;
     }
 
-    /** Runs a statement that answers nothing, and says how many rows it changed. */
+    /** Runs a statement without a result, and returns the number of changed rows. */
     int change(String sql, Object... values) throws SQLException {
         return prepare(sql, values).executeUpdate();
     }
@@ -59,7 +59,7 @@ final class SqliteStatementRunner {
         }
     }
 
-    /** Returns the number that a query of one row and one column answers. */
+    /** Returns the number from a query with one row and one column. */
     long number(String sql, Object... values) throws SQLException {
         try (ResultSet result = query(sql, values)) {
             if (!result.next()) {
@@ -69,7 +69,7 @@ final class SqliteStatementRunner {
         }
     }
 
-    /** Runs a statement and returns what it answers, to be read to the end and closed before the next one. */
+    /** Runs a query. The caller must read the result to the end, and close it before the next statement. */
     ResultSet query(String sql, Object... values) throws SQLException {
         return prepare(sql, values).executeQuery();
     }

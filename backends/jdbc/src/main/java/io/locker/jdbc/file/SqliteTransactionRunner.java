@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to the database, which threads use in turns, for one transaction each.
+ * One connection to the database, which threads use in turn, for one transaction each.
  *
- * <p>It is opened when first needed, and anew after a fault that may have spoilt it, so that a call works again as soon
- * as the cause is gone. An interrupt neither ends a call nor harms it; the thread finds it pending afterwards.
+ * <p>It is opened on first use, and reopened after a failure that may have broken it, so that calls work again as soon
+ * as the cause is gone. An interrupt does not affect a call, and the thread's interrupt status is preserved.
  */
 final class SqliteTransactionRunner {
 
-    /** What is done with the connection. */
+    /** Work that uses the connection. */
     interface Work<T> {
         T run(SqliteStatementRunner sql) throws SQLException;
     }
@@ -47,7 +47,7 @@ final class SqliteTransactionRunner {
     }
 
     /** Runs work that changes nothing and needs no transaction. */
-    <T> T look(Work<T> work) {
+    <T> T query(Work<T> work) {
         return inTurn(() -> {
             try {
                 return work.run(opened());
@@ -58,7 +58,7 @@ final class SqliteTransactionRunner {
         });
     }
 
-    /** Runs work that changes nothing and sees one moment of the database. */
+    /** Runs work that changes nothing, on a consistent snapshot of the database. */
     <T> T read(Work<T> work) {
         return inTurn(() -> {
             try {
@@ -74,7 +74,7 @@ final class SqliteTransactionRunner {
         });
     }
 
-    /** Runs work that may change the database: all of it and durably, or nothing. */
+    /** Runs work that may change the database, atomically and durably. */
     <T> T write(Work<T> work) {
         return inTurn(() -> {
             boolean committing = false;
@@ -93,8 +93,8 @@ final class SqliteTransactionRunner {
     }
 
     /**
-     * Runs one statement that is a transaction by itself and answers what it changed: durably, or not at all. Returns
-     * what the last row says, or null if nothing was changed.
+     * Runs one statement as its own durable transaction. The statement returns the rows that it changed; this method
+     * returns the value of the last one, or null if nothing was changed.
      */
     <T> @Nullable T writeAlone(SqliteStatementRunner.Row<T> row, String statement, Object... values) {
         return inTurn(() -> {
@@ -103,7 +103,7 @@ final class SqliteTransactionRunner {
                 T answer = null;
                 while (rows.next()) {
                     answer = row.read(rows);
-                    // SQLite has made the whole change before it answers the first row, and commits after the last.
+                    // SQLite has made the whole change before it returns the first row, and commits after the last.
                     committing = true;
                 }
                 return answer;
@@ -137,7 +137,7 @@ final class SqliteTransactionRunner {
         }
     }
 
-    /** Opens the connection anew for the next call. */
+    /** Makes the next call open a new connection. */
     void renew() {
         stale = true;
     }
@@ -195,7 +195,7 @@ final class SqliteTransactionRunner {
         }
     }
 
-    /** Lets go of the connection, and with it of any transaction; the next call opens another one. */
+    /** Discards the connection and any open transaction; the next call opens a new one. */
     private void drop() {
         Connection present = connection;
         connection = null;
@@ -207,11 +207,11 @@ final class SqliteTransactionRunner {
         try {
             present.close();
         } catch (SQLException e) {
-            // Whoever caused this gets the first error, and there is nothing left to do with the connection.
+            // The caller gets the original error, and the connection is not used again.
         }
     }
 
-    /** Runs a call while no other thread uses the connection. All that it does here shares one request timeout. */
+    /** Runs a call while no other thread uses the connection. All its statements share one request timeout. */
     <T> T inTurn(Supplier<T> call) {
         if (turn.isHeldByCurrentThread()) {
             return call.get();
@@ -237,7 +237,7 @@ final class SqliteTransactionRunner {
         }
     }
 
-    /** Waits for the turn of this thread, and says whether it was interrupted meanwhile. */
+    /** Waits for this thread's turn, and returns whether it was interrupted meanwhile. */
     private boolean takeTurn(long deadline) {
         boolean interrupted = Thread.interrupted();
         boolean taken = false;

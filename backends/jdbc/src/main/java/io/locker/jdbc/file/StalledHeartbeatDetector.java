@@ -6,10 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Watches heartbeats of others stand still, on this client's own monotonic clock.
+ * Detects stalled heartbeats of other sessions, using this client's own monotonic clock.
  *
- * <p>Nobody's wall clock takes part, and the clocks of two processes are never compared. What is not known is forgotten
- * first, which makes somebody's death be noticed later, never earlier. For all threads.
+ * <p>No wall clock is involved, and the clocks of two processes are never compared. If there are too many sessions, the
+ * least recently used observation is dropped, which can only delay a detection. Thread-safe.
  */
 final class StalledHeartbeatDetector {
     private static final int REMEMBERED = 10_000;
@@ -28,8 +28,8 @@ final class StalledHeartbeatDetector {
         this.time = time;
     }
 
-    /** Notes a beat, and says whether the same one has been seen for the whole time to live. */
-    synchronized boolean stoodStill(String session, long beat, Duration timeToLive) {
+    /** Records a heartbeat, and returns whether it has been unchanged for a whole lease. */
+    synchronized boolean isStalled(String session, long beat, Duration timeToLive) {
         long now = time.nanos();
         ObservedHeartbeat first = observed.get(session);
         if (first == null || first.beat != beat) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Commits the swaps of all threads that wait for the connection in one transaction, so that they wait for the disk
- * once. No swap is answered before its commit, and none waits for others to come. A group of uncontended releases does
- * not wait for the disk.
+ * once. No swap is answered before its commit, and none waits for others to arrive. A group of uncontended releases
+ * does not wait for the disk.
  */
 final class SwapGroupCommit {
     /** Bounds how long other processes wait for the write lock of the database. */
@@ -26,7 +26,7 @@ final class SwapGroupCommit {
     private final FileWakeUpPoller wakeUps;
     private final SingleStatementSwap single;
 
-    /** Whoever removes a swap from here is the only one to write it. */
+    /** The thread that removes a swap from this queue is the only one to write it. */
     private final Queue<PendingSwap> waiting = new ConcurrentLinkedQueue<>();
 
     SwapGroupCommit(SqliteTransactionRunner writer, FileWakeUpPoller wakeUps) {
@@ -80,7 +80,7 @@ final class SwapGroupCommit {
         }
     }
 
-    /** One swap may have made its group fail, and the others need not share that. */
+    /** Commits one swap separately, because another swap may have caused its group to fail. */
     private void commitAlone(PendingSwap member) {
         try {
             member.result = writer.write(sql -> apply(sql, member.swap));
@@ -123,7 +123,7 @@ final class SwapGroupCommit {
         return quick != null ? quick : new FileRecordStore(sql).compareAndSet(swap, wake);
     }
 
-    /** A swap and, after its transaction, what came of it. */
+    /** A swap and, after its transaction, its result. */
     private static final class PendingSwap {
         private final Swap swap;
         private final boolean needsFlush;

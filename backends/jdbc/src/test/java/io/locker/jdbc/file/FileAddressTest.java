@@ -24,12 +24,12 @@ final class FileAddressTest {
     }
 
     @Test
-    void aRelativePathBeginsWhereTheProcessIs() {
+    void aRelativePathStartsAtTheWorkingDirectory() {
         assertThat(directory("file:locks")).isEqualTo(Path.of("locks").toAbsolutePath());
     }
 
     @Test
-    void theHomeIsWhatItIsForAShell() {
+    void theHomeDirectoryIsExpandedAsInAShell() {
         assertThat(directory("file:~/locks")).isEqualTo(HOME.resolve("locks"));
         assertThat(directory("file:~")).isEqualTo(HOME);
         assertThat(directory("file:///srv/a~b/c$/~d")).isEqualTo(Path.of("/srv/a~b/c$/~d"));
@@ -56,12 +56,12 @@ final class FileAddressTest {
                 "file:/srv/$(hostname)",
                 "file:/srv/`hostname`"
             })
-    void whatOnlyAShellCouldReadIsRefused(String address) {
+    void otherShellSyntaxIsRefused(String address) {
         assertRefused(address, "Only a leading ~/ or $HOME/ is expanded");
     }
 
     @Test
-    void signsThatAreMeantAreWrittenAsBytes() {
+    void literalSpecialCharactersArePercentEncoded() {
         assertThat(directory("file:%7E/%24HOME")).isEqualTo(Path.of("~/$HOME").toAbsolutePath());
     }
 
@@ -72,7 +72,7 @@ final class FileAddressTest {
     }
 
     @Test
-    void withoutAPathItIsTheStateDirectory() {
+    void withoutAPathTheStateDirectoryIsUsed() {
         assertThat(FileAddress.of(BackendUri.parse("file:"), Map.of("XDG_STATE_HOME", "/state"), HOME.toString())
                         .directory())
                 .isEqualTo(Path.of("/state/locker"));
@@ -82,14 +82,14 @@ final class FileAddressTest {
     }
 
     @Test
-    void aRelativeStateDirectoryIsPassedOver() {
+    void aRelativeStateDirectoryIsIgnored() {
         assertThat(FileAddress.of(BackendUri.parse("file:"), Map.of("XDG_STATE_HOME", "state"), HOME.toString())
                         .directory())
                 .isEqualTo(HOME.resolve(".local/state/locker"));
     }
 
     @Test
-    void aUserWhomTheSystemDoesNotKnowHasTheHomeOfTheEnvironment() {
+    void aUserUnknownToTheSystemGetsHomeFromTheEnvironment() {
         BackendUri uri = BackendUri.parse("file:");
         assertThat(FileAddress.of(uri, Map.of("HOME", "/home/ann"), "?").directory())
                 .isEqualTo(Path.of("/home/ann/.local/state/locker"));
@@ -99,7 +99,7 @@ final class FileAddressTest {
     }
 
     @Test
-    void theIntervalForLookingAgainCanBeSet() {
+    void thePollingIntervalCanBeSet() {
         assertThat(location("file:/x").lookAgain()).isEqualTo(Duration.ofMillis(250));
         assertThat(location("file:/x?lookAgain=40").lookAgain()).isEqualTo(Duration.ofMillis(40));
         assertThat(location("file:/x?lookAgain=40ms").lookAgain()).isEqualTo(Duration.ofMillis(40));
@@ -107,7 +107,7 @@ final class FileAddressTest {
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() {
+    void anInvalidAddressIsRefused() {
         assertRefused("file://host/path", "must not have a host");
         assertRefused("file:/a%2", "percent sign");
         assertRefused("file:/a%zz", "percent sign");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FileCapabilitiesTest {
 
     @Test
-    void whatNeedsOneOrderOfAllLocksIsRefused(@TempDir Path directory) {
+    void capabilitiesThatNeedATotalOrderAreRefused(@TempDir Path directory) {
         try (Locker locker = Locker.open("file:" + directory)) {
             assertThatThrownBy(() -> locker.require(Capability.ATOMIC_MULTI)).isInstanceOf(NotPermittedException.class);
             assertThatThrownBy(() -> locker.require(Capability.DEADLOCK_SEARCH))

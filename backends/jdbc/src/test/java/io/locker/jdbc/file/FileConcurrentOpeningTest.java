@@ -33,7 +33,7 @@ class FileConcurrentOpeningTest {
     }
 
     @Test
-    void manyMayMakeTheSameDatabaseAtOnce() throws Exception {
+    void manyClientsMayCreateTheSameDatabaseAtOnce() throws Exception {
         for (int directory = 0; directory < DIRECTORIES; directory++) {
             Path shared = temp.resolve("locks-" + directory);
             CyclicBarrier start = new CyclicBarrier(CLIENTS);

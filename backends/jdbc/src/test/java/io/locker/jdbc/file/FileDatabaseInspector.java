@@ -7,7 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Looks into the database of a file backend from outside. */
+/** Inspects the database of a file backend from outside. */
 final class FileDatabaseInspector {
     private FileDatabaseInspector() {}
 
@@ -16,7 +16,7 @@ final class FileDatabaseInspector {
         return Integer.parseInt(ask(directory, "select count(*) from " + from));
     }
 
-    /** Lets SQLite check every page; "ok" is the good answer. */
+    /** Runs SQLite's integrity check, which returns "ok" for an intact database. */
     static String integrity(Path directory) {
         return ask(directory, "pragma integrity_check");
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 
-/** What is said about a fault, and what is claimed to be known. */
+/** Tests the error messages, and what they claim about the outcome. */
 final class FileErrorsTest {
     private final FileErrors errors = new FileErrors(Path.of("/locks/locker.db"));
 
@@ -19,7 +19,7 @@ final class FileErrorsTest {
     @EnumSource(
             value = SQLiteErrorCode.class,
             names = {"SQLITE_FULL", "SQLITE_BUSY", "SQLITE_BUSY_SNAPSHOT"})
-    void aCommitWithoutARecordChangedNothing(SQLiteErrorCode code) {
+    void aCommitThatWroteNoCommitRecordChangedNothing(SQLiteErrorCode code) {
         assertThat(errors.atCommit(new SQLiteException("text", code))).isInstanceOf(BackendUnavailableException.class);
     }
 
@@ -27,12 +27,12 @@ final class FileErrorsTest {
     @EnumSource(
             value = SQLiteErrorCode.class,
             names = {"SQLITE_IOERR_FSYNC", "SQLITE_IOERR_WRITE", "SQLITE_IOERR", "SQLITE_NOMEM", "SQLITE_CORRUPT"})
-    void aCommitThatFailedOtherwiseIsUnknown(SQLiteErrorCode code) {
+    void anyOtherFailedCommitHasAnUnknownOutcome(SQLiteErrorCode code) {
         assertThat(errors.atCommit(new SQLiteException("text", code))).isInstanceOf(OutcomeUnknownException.class);
     }
 
     @Test
-    void onlyWhatMayPassIsWaitedFor() {
+    void onlyTemporaryErrorsAreTransientFailures() {
         assertThat(errors.unavailable(new SQLiteException("[text]", SQLiteErrorCode.SQLITE_BUSY))
                         .mayPass())
                 .isTrue();
@@ -50,14 +50,14 @@ final class FileErrorsTest {
     }
 
     @Test
-    void aDiskWithoutRoomForTheSharedMemoryIsFull() {
+    void noRoomForTheSharedMemoryIsReportedAsAFullDisk() {
         assertThat(errors.unavailable(new SQLiteException("[text]", SQLiteErrorCode.SQLITE_IOERR_SHMSIZE)))
                 .hasMessageStartingWith("The disk that contains the database file is full;")
                 .hasMessageContaining("code=SQLITE_IOERR_SHMSIZE");
     }
 
     @Test
-    void aFaultThatNobodyThoughtOfIsNamedToo() {
+    void anUnexpectedErrorIsReportedToo() {
         assertThat(errors.unavailable(new SQLiteException("[text]", SQLiteErrorCode.SQLITE_TOOBIG)))
                 .hasMessageStartingWith("The database file could not be used.")
                 .hasMessageContaining("code=SQLITE_TOOBIG");

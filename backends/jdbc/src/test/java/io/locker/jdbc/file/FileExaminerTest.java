@@ -28,7 +28,7 @@ final class FileExaminerTest {
     }
 
     @Test
-    void onlyAKnownLocalFileSystemIsSound() {
+    void onlyAKnownLocalFileSystemPassesTheCheck() {
         Checkup checkup = new Checkup(Clock.systemUTC());
         List.of("ext4", "overlay", "nfs4", "tmpfs").forEach(type -> FileExaminer.judge(type, checkup));
 

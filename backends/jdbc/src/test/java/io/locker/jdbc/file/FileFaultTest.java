@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the file backend says and does when something is wrong with its files. */
+/** Tests how the file backend behaves, and what it reports, when its files have problems. */
 final class FileFaultTest {
     private static final LockName NAME = new LockName("orders/42");
     private static final Duration SHORT = Duration.ofMillis(300);
@@ -67,7 +67,7 @@ final class FileFaultTest {
     class Opening {
 
         @Test
-        void manyClientsMakeOneDatabase() throws Exception {
+        void concurrentClientsCreateOneDatabase() throws Exception {
             int clients = 8;
             ExecutorService threads = Executors.newFixedThreadPool(clients);
             try {
@@ -161,7 +161,7 @@ final class FileFaultTest {
         }
 
         @Test
-        void nothingIsLeftBesideTheDatabaseAfterTheLast() throws IOException {
+        void noTemporaryFilesRemainAfterTheLastClientCloses() throws IOException {
             try (StoreBackend store = open(LONG);
                     StoreBackend other = open(LONG)) {
                 store.sessions().open(new NewSession("one", LONG, "holder"), new WakeRecorder());
@@ -204,7 +204,7 @@ final class FileFaultTest {
         }
 
         @Test
-        void aLockKeptTooLongIsToldAndForgotten() throws Exception {
+        void aDatabaseLockedTooLongFailsTheCallButNotLaterOnes() throws Exception {
             try (StoreBackend store = open(SHORT)) {
                 long revision = write(store, "held").revision();
                 try (Connection other = FileDatabaseInspector.connect(directory());
@@ -226,7 +226,7 @@ final class FileFaultTest {
         }
 
         @Test
-        void aDamagedFileIsToldToEveryCaller() throws IOException {
+        void aDamagedFileIsReportedToEveryCaller() throws IOException {
             try (StoreBackend store = open(LONG)) {
                 for (int i = 0; i < 300; i++) {
                     store.post(new LockName("lock " + i), List.of("x".repeat(500)), Set.of());
@@ -249,7 +249,7 @@ final class FileFaultTest {
         }
 
         @Test
-        void aClosedBackendRefuses() {
+        void aClosedBackendRefusesRequests() {
             StoreBackend store = open(LONG);
             store.close();
             store.close();
@@ -263,7 +263,7 @@ final class FileFaultTest {
         }
 
         @Test
-        void aSessionDiesWithTheFileThatKnewIt() throws IOException {
+        void aSessionEndsWhenItsDatabaseFileIsLost() throws IOException {
             try (StoreBackend store = open(LONG)) {
                 store.sessions().open(new NewSession("old", LONG, "holder"), new WakeRecorder());
                 write(store, "old");
@@ -282,7 +282,7 @@ final class FileFaultTest {
         }
 
         @Test
-        void aReplacedFileOfLocksIsLockedAnew() throws IOException {
+        void aReplacedSessionFileIsLockedAgain() throws IOException {
             try (StoreBackend store = open(LONG);
                     FileStoreProcess other = FileStoreProcess.start(directory())) {
                 long opened = System.nanoTime();
@@ -291,7 +291,7 @@ final class FileFaultTest {
 
                 boolean alive = store.sessions().beat("alive");
                 if (!alive) {
-                    // The first sweep, a second after the opening, buries a session whose lock it does not find.
+                    // The first sweep, a second after opening, removes a session whose byte is not locked.
                     Await.withinLease(opened, Duration.ofSeconds(1), "the heartbeat");
                 }
                 assertThat(alive).isTrue();
@@ -343,7 +343,7 @@ final class FileFaultTest {
         }
 
         @Test
-        void revisionsGoOnAboveAClockThatWentBack() {
+        void revisionsKeepRisingWhenTheClockGoesBack() {
             long future = 4_000_000_000_000_000L;
             try (StoreBackend store = open(LONG)) {
                 FileDatabaseInspector.change(

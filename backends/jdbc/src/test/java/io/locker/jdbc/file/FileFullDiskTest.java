@@ -26,7 +26,7 @@ final class FileFullDiskTest {
     }
 
     @Test
-    void aFullDiskIsToldAndNothingIsLost() {
+    void aFullDiskIsReportedAndNothingIsLost() {
         try (FileStoreProcess process = onSmallFileSystem()) {
             process.ask("open mine 60000");
             assertThat(process.ask("write kept before")).startsWith("written");
@@ -47,7 +47,7 @@ final class FileFullDiskTest {
         }
     }
 
-    /** The mount is seen by the process alone and ends with it. */
+    /** The mount is visible only to the process, and ends with it. */
     private FileStoreProcess onSmallFileSystem() {
         String mount = "mount -t tmpfs -o size=4m tmpfs '" + temp + "' && exec \"$@\"";
         return FileStoreProcess.start(List.of("unshare", "-m", "sh", "-c", mount, "sh"), temp.resolve("locks"), LONG);

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Interrupts of callers, which close NIO channels and end waits, and must do neither here. */
+/** Tests interrupted callers. An interrupt normally closes NIO channels and ends waits, and must do neither here. */
 final class FileInterruptTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final int TIMES = 60;
@@ -30,7 +30,7 @@ final class FileInterruptTest {
     Path directory;
 
     @Test
-    void aPendingInterruptNeitherHarmsNorIsLost() {
+    void aPendingInterruptIsHarmlessAndPreserved() {
         try (StoreBackend store = open()) {
             Thread.currentThread().interrupt();
             store.sessions().open(new NewSession("one", LONG, "holder"), new WakeRecorder());

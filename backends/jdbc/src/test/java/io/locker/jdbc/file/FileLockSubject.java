@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The file backend in a directory of the test, reachable from other processes, with every table looked at. */
+/** The file backend in a test's directory. Other processes can reach it, and every table is checked for leftovers. */
 final class FileLockSubject extends StoreLockSubject {
     private static final List<String> TABLES =
             List.of("locker_lock where name > ''", "locker_inbox", "locker_session", "locker_wake");

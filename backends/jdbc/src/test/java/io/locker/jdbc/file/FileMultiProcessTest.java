@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The file backend between processes, which are killed and frozen as real ones are. */
+/** Tests the file backend with real processes, which are killed and frozen. */
 @Tag("one-java")
 final class FileMultiProcessTest {
     private static final LockName NAME = new LockName("orders/42");
@@ -65,7 +65,7 @@ final class FileMultiProcessTest {
     class Death {
 
         @Test
-        void aKilledProcessIsDeadAtOnce() {
+        void theSessionOfAKilledProcessEndsAtOnce() {
             FileStoreProcess process = start();
             process.ask("open killed " + LONG.toMillis());
             assertThat(isDead("killed")).isFalse();
@@ -76,7 +76,7 @@ final class FileMultiProcessTest {
         }
 
         @Test
-        void aProcessThatEndedInGoodOrderIsDeadAtOnce() {
+        void theSessionOfAProcessThatExitedNormallyEndsAtOnce() {
             FileStoreProcess process = start();
             process.ask("open ended " + LONG.toMillis());
             process.end();
@@ -85,7 +85,7 @@ final class FileMultiProcessTest {
         }
 
         @Test
-        void aDeathIsSeenByAProcessThatComesLater() {
+        void aProcessStartedLaterDetectsADeadSession() {
             FileStoreProcess process = start();
             process.ask("open killed " + LONG.toMillis());
             process.kill();
@@ -94,7 +94,7 @@ final class FileMultiProcessTest {
         }
 
         @Test
-        void aLivingProcessIsNotBuriedByAnother() {
+        void theSessionOfALiveProcessIsNotRemoved() {
             FileStoreProcess process = start();
             process.ask("open alive " + LONG.toMillis());
 
@@ -103,7 +103,7 @@ final class FileMultiProcessTest {
         }
 
         @Test
-        void aFrozenProcessIsBuriedWhenItsTimeIsOver() {
+        void theSessionOfAFrozenProcessIsRemovedAfterItsLease() {
             Duration timeToLive = Duration.ofMillis(800);
             FileStoreProcess process = start();
             process.ask("open frozen " + timeToLive.toMillis());
@@ -118,7 +118,7 @@ final class FileMultiProcessTest {
         }
 
         @Test
-        void aProcessIsNotBuriedAfterAShortFreeze() {
+        void aSessionSurvivesAShortFreezeOfItsProcess() {
             FileStoreProcess process = start();
             process.ask("open slow 60000");
             assertThat(isDead("slow")).isFalse();
@@ -135,7 +135,7 @@ final class FileMultiProcessTest {
             FileStoreProcess process = start();
             process.ask("open killed " + LONG.toMillis());
             process.kill();
-            // The next session that begins anywhere sweeps.
+            // The next session that any client opens triggers a sweep.
             start().ask("open other " + LONG.toMillis());
 
             Await.until("the sweep", () -> !isListed("killed"));
@@ -173,7 +173,7 @@ final class FileMultiProcessTest {
         }
 
         @Test
-        void wakeUpsOfTheDeadAreRemoved() {
+        void wakeUpsForDeadSessionsAreRemoved() {
             FileStoreProcess process = start();
             process.ask("open frozen 500");
             process.freeze();
@@ -235,7 +235,7 @@ final class FileMultiProcessTest {
         }
 
         @Test
-        void killedWritersLeaveWholeWrites() {
+        void killedWritersLeaveNoPartialWrites() {
             List<FileStoreProcess> all = startAll();
             all.forEach(process -> process.send("increment counter 100000"));
             Await.until("some writes", () -> number() >= 50);

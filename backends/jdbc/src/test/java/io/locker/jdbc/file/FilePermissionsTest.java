@@ -57,7 +57,7 @@ final class FilePermissionsTest {
     class Modes {
 
         @Test
-        void aNewDirectoryIsTheUsersAlone() throws IOException {
+        void aNewDirectoryIsPrivateToTheUser() throws IOException {
             Path directory = temp.resolve("state/locker");
             try (StoreBackend store = open(directory)) {
                 use(store);
@@ -81,7 +81,7 @@ final class FilePermissionsTest {
         }
 
         @Test
-        void aDirectoryOfAGroupHasFilesOfTheGroup() throws IOException {
+        void filesInAGroupWritableDirectoryAreSharedWithTheGroup() throws IOException {
             Path directory = directory("rwxrwxr-x");
             try (StoreBackend store = open(directory)) {
                 use(store);
@@ -93,7 +93,7 @@ final class FilePermissionsTest {
         }
 
         @Test
-        void nothingIsGivenToAllOthers() throws IOException {
+        void otherUsersNeverGetAccess() throws IOException {
             Path directory = directory("rwxrwxrwx");
             try (StoreBackend store = open(directory)) {
                 use(store);
@@ -135,7 +135,7 @@ final class FilePermissionsTest {
                 one.kill();
                 assertThat(two.ask("bury one")).isEqualTo("true");
             }
-            // The first user made the files and left; the second one makes the log anew.
+            // The first user created the files and exited; the second one creates the write-ahead log again.
             try (FileStoreProcess two = as(SOMEBODY_ELSE, GROUP, directory);
                     FileStoreProcess one = as(SOMEBODY, GROUP, directory)) {
                 assertThat(two.ask("write orders/42 third")).startsWith("written");
@@ -144,7 +144,7 @@ final class FilePermissionsTest {
         }
 
         @Test
-        void aUserWithoutPermissionIsToldSo() throws Exception {
+        void aUserWithoutPermissionGetsAClearError() throws Exception {
             Path directory = directory("rwx------");
             try (StoreBackend store = open(directory)) {
                 use(store);
@@ -157,7 +157,7 @@ final class FilePermissionsTest {
         }
 
         @Test
-        void aUserWhoMayOnlyReadReadsAndIsToldSo() throws Exception {
+        void aReadOnlyUserCanReadAndIsToldWhyAWriteFails() throws Exception {
             Path directory = directory("rwxr-xr-x");
             try (StoreBackend store = open(directory)) {
                 use(store);
@@ -181,7 +181,7 @@ final class FilePermissionsTest {
         }
 
         @Test
-        void aUserWithoutADirectoryOfHisOwnIsToldSo() throws Exception {
+        void aUserWithoutAHomeDirectoryGetsAClearError() throws Exception {
             Path missing = directory("rwxr-xr-x").resolve("below");
 
             assertThat(refusal(missing)).contains("cannot be used; it must be a directory that this user can");

@@ -12,7 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A running {@link FileStoreProgram}. Closing it ends the process, however it is. */
+/** A running {@link FileStoreProgram}. Closing it ends the process, whatever its state. */
 final class FileStoreProcess implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 60;
 
@@ -32,7 +32,7 @@ final class FileStoreProcess implements AutoCloseable {
         return start(List.of(), directory, Duration.ofSeconds(30));
     }
 
-    /** The same, with words before the command, such as those that change the user. */
+    /** Starts a process with a command prefix, such as one that changes the user. */
     static FileStoreProcess start(List<String> before, Path directory, Duration requestTimeout) {
         FileStoreProcess started = begin(before, directory, requestTimeout);
         String answer = started.answer();
@@ -43,7 +43,7 @@ final class FileStoreProcess implements AutoCloseable {
         return started;
     }
 
-    /** Starts a process that is expected to end at once, and returns what it says first. */
+    /** Starts a process that is expected to end at once, and returns its first line of output. */
     static String refusal(List<String> before, Path directory) {
         try (FileStoreProcess started = begin(before, directory, Duration.ofSeconds(5))) {
             return started.answer();
@@ -82,7 +82,7 @@ final class FileStoreProcess implements AutoCloseable {
         }
     }
 
-    /** Sends a command; the answer is waited for apart. */
+    /** Sends a command without waiting for its answer. */
     void send(String command) {
         process.type(command + "\n");
     }
@@ -116,7 +116,7 @@ final class FileStoreProcess implements AutoCloseable {
         }
     }
 
-    /** Lets the process end by itself. */
+    /** Lets the process exit normally. */
     void end() {
         process.closeInput();
         process.awaitEnd();
@@ -127,12 +127,12 @@ final class FileStoreProcess implements AutoCloseable {
         process.kill();
     }
 
-    /** Stops the process without its noticing. */
+    /** Suspends the process without its knowledge. */
     void freeze() {
         process.signal("STOP");
     }
 
-    /** Lets the process go on. */
+    /** Resumes the process. */
     void thaw() {
         process.signal("CONT");
     }

@@ -55,23 +55,23 @@ final class FileStoreProgram {
         System.out.flush();
     }
 
-    private String answer(String[] words) {
+    private String answer(String[] args) {
         try {
-            return switch (words[0]) {
-                case "open" -> open(words[1], Duration.ofMillis(Long.parseLong(words[2])));
-                case "beat" -> String.valueOf(store.sessions().beat(words[1]));
+            return switch (args[0]) {
+                case "open" -> open(args[1], Duration.ofMillis(Long.parseLong(args[2])));
+                case "beat" -> String.valueOf(store.sessions().beat(args[1]));
                 case "bury" ->
-                    String.valueOf(store.sessions().bury(Set.of(words[1])).contains(words[1]));
-                case "write" -> write(new LockName(words[1]), words[2]);
-                case "increment" -> increment(new LockName(words[1]), Integer.parseInt(words[2]));
-                case "post" -> post(new LockName(words[1]), words[2], Integer.parseInt(words[3]));
-                case "fold" -> fold(new LockName(words[1]), words[2]);
-                case "read" -> "document " + store.read(new LockName(words[1])).document();
-                case "grow" -> grow(new LockName(words[1]));
+                    String.valueOf(store.sessions().bury(Set.of(args[1])).contains(args[1]));
+                case "write" -> write(new LockName(args[1]), args[2]);
+                case "increment" -> increment(new LockName(args[1]), Integer.parseInt(args[2]));
+                case "post" -> post(new LockName(args[1]), args[2], Integer.parseInt(args[3]));
+                case "fold" -> fold(new LockName(args[1]), args[2]);
+                case "read" -> "document " + store.read(new LockName(args[1])).document();
+                case "grow" -> grow(new LockName(args[1]));
                 case "fill" -> fill();
                 case "empty" -> Files.deleteIfExists(filler()) ? "emptied" : "was empty";
                 case "check" -> FileDatabaseInspector.integrity(directory);
-                case "wake" -> wake(new LockName(words[1]), words[2]);
+                case "wake" -> wake(new LockName(args[1]), args[2]);
                 default -> "unknown command";
             };
         } catch (RuntimeException | IOException e) {
@@ -100,7 +100,7 @@ final class FileStoreProgram {
         return result.applied() ? "written " + result.record().revision() : "lost";
     }
 
-    /** Adds one to the number that the document is, so many times, and answers the revisions of these writes. */
+    /** Increments the number in the document the given number of times, and returns the revisions of those writes. */
     private String increment(LockName name, int times) {
         List<Long> revisions = new ArrayList<>();
         LockRecord found = store.read(name);

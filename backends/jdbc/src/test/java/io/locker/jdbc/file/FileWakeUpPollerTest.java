@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How long a client rests between two looks for wake-ups. */
+/** Tests how long a client pauses between two polls for wake-ups. */
 final class FileWakeUpPollerTest {
     @TempDir
     private Path directory;
@@ -43,8 +43,8 @@ final class FileWakeUpPollerTest {
         other.close();
     }
 
-    private long restMillis() {
-        return TimeUnit.NANOSECONDS.toMillis(wakeUps.look());
+    private long pauseMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(wakeUps.poll());
     }
 
     private void anotherClientChangesALock() {
@@ -52,10 +52,10 @@ final class FileWakeUpPollerTest {
     }
 
     @Test
-    void anIdleClientRestsWhateverOthersDo() {
+    void anIdleClientPollsSlowlyWhateverOthersDo() {
         anotherClientChangesALock();
 
-        assertThat(restMillis()).isEqualTo(100);
+        assertThat(pauseMillis()).isEqualTo(100);
     }
 
     @Test
@@ -63,10 +63,10 @@ final class FileWakeUpPollerTest {
         String held = "locker 1\ndrawn 2\nhold a/1 exclusive\n";
 
         wakeUps.onRead(new LockRecord(1, 1, held, List.of(), 1));
-        assertThat(restMillis()).isEqualTo(100);
+        assertThat(pauseMillis()).isEqualTo(100);
 
         wakeUps.onRead(new LockRecord(2, 2, held + "wait b/1 exclusive 2\n", List.of(), 2));
-        assertThat(restMillis()).isLessThanOrEqualTo(12);
+        assertThat(pauseMillis()).isLessThanOrEqualTo(12);
     }
 
     @Test
@@ -83,14 +83,14 @@ final class FileWakeUpPollerTest {
     }
 
     @Test
-    void anActiveClientHurriesForLocksAndNotForHeartbeats() {
+    void anActiveClientPollsFasterForLocksButNotHeartbeats() {
         wakeUps.markActive();
-        Await.until("the client has calmed down", () -> restMillis() == 12);
+        Await.until("the client has calmed down", () -> pauseMillis() == 12);
 
         assertThat(other.sessions().beat("other")).isTrue();
-        assertThat(restMillis()).isEqualTo(12);
+        assertThat(pauseMillis()).isEqualTo(12);
 
         anotherClientChangesALock();
-        assertThat(restMillis()).isEqualTo(1);
+        assertThat(pauseMillis()).isEqualTo(1);
     }
 }

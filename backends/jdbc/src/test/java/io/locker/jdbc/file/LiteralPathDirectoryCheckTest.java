@@ -12,14 +12,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Locks in a directory that has an address for its name are not forgotten in silence. */
+/** Tests that locks in a directory named after the literal address are not silently ignored. */
 final class LiteralPathDirectoryCheckTest {
     @TempDir
     Path directory;
 
     @ParameterizedTest
     @ValueSource(strings = {" ", "\r", " \r", "\u00a0"})
-    void whoWouldBeginAnewBesideThemIsTold(String end) throws IOException {
+    void anAddressWithSuchADirectoryIsRefused(String end) throws IOException {
         Path literal = Files.createDirectory(directory.resolve("locks" + end));
         Files.createFile(literal.resolve("locker.db"));
 
@@ -31,7 +31,7 @@ final class LiteralPathDirectoryCheckTest {
     }
 
     @Test
-    void theyAreFoundByTheNameThatIsTold() throws IOException {
+    void theDirectoryCanBeOpenedByItsEncodedNameOrMoved() throws IOException {
         Path literal = directory.resolve("locks ");
         Locker.open("file:" + directory + "/locks%20").close();
         assertThat(literal.resolve("locker.db")).exists();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A copy of the class path that other users can read, because the original may lie in somebody's home. */
+/** A copy of the class path that other users can read, because the original may be in a private home directory. */
 final class ReadableClassPath {
     private static @Nullable String path;
 
@@ -62,7 +62,7 @@ final class ReadableClassPath {
         try (Stream<Path> files = Files.walk(directory)) {
             files.sorted((a, b) -> b.compareTo(a)).forEach(file -> file.toFile().delete());
         } catch (IOException e) {
-            // It lies in the temporary directory, where somebody else will find it.
+            // The copy is in the temporary directory, which the system cleans up.
         }
     }
 }

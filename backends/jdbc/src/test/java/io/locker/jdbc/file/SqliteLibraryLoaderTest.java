@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where SQLite's native library is loaded from when the temporary directory may not hold programs. */
+/** Tests where SQLite's native library is loaded from if the temporary directory forbids executables. */
 final class SqliteLibraryLoaderTest {
     private static final Duration LONG = Duration.ofSeconds(30);
 
@@ -27,7 +27,7 @@ final class SqliteLibraryLoaderTest {
     }
 
     @Test
-    void theCacheDirectoryServesWhenTheTemporaryOneWillNot() throws Exception {
+    void theCacheDirectoryIsUsedIfTheTemporaryOneIsNoexec() throws Exception {
         Path cache = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "cache");
         try (FileStoreProcess process = withoutProgramsInTemp(cache)) {
             assertThat(process.ask("write orders/42 held")).startsWith("written");
@@ -40,7 +40,7 @@ final class SqliteLibraryLoaderTest {
     }
 
     @Test
-    void withoutAnyPlaceForProgramsTheMessageSaysWhatToDo() throws IOException {
+    void withoutAnExecutableLocationTheMessageSaysWhatToDo() throws IOException {
         try (FileStoreProcess process = beginWithoutProgramsInTemp(temp.resolve("no-programs/cache"))) {
             String line = process.answer();
             while (!line.contains("SQLite's native library could not be loaded")) {
@@ -60,7 +60,7 @@ final class SqliteLibraryLoaderTest {
         return process;
     }
 
-    /** Only a directory of the test is mounted so, because the cache may lie in the system's temporary one too. */
+    /** Mounts only a test directory as noexec, because the cache may also be in the system's temporary directory. */
     private FileStoreProcess beginWithoutProgramsInTemp(Path cache) throws IOException {
         Path tmp = Files.createDirectory(temp.resolve("no-programs"));
         String mount = "mount --bind " + tmp + " " + tmp + " && mount -o remount,bind,noexec " + tmp

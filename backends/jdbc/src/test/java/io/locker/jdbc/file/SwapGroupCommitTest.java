@@ -71,7 +71,7 @@ final class SwapGroupCommitTest {
     }
 
     @Test
-    void eachHasItsOwnAnswerAndOnlyOneWinsALock() throws Exception {
+    void eachSwapGetsItsOwnResultAndOnlyOneWinsALock() throws Exception {
         List<FutureTask<SwapResult>> group = together("a", "b", "a");
 
         assertThat(Await.get(group.get(0)).applied()).isTrue();
@@ -109,7 +109,7 @@ final class SwapGroupCommitTest {
     }
 
     @Test
-    void aSwapThatGaveUpIsNotWrittenWithALaterOne() {
+    void aSwapThatTimedOutIsNotWrittenWithALaterOne() {
         open(Duration.ofMillis(50));
         FutureTask<SwapResult> late = new FutureTask<>(() -> swaps.compareAndSet(creation("late")));
         writer.inTurn(() -> {
