@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /** The gRPC and HTTP endpoints on which one node serves clients. */
 final class ClientEndpoints implements AutoCloseable {
-    private static final Duration GOODBYE = Duration.ofSeconds(1);
+    private static final Duration SHUTDOWN_GRACE = Duration.ofSeconds(1);
     private static final int MOST_THREADS = 4;
 
     private final GrpcEndpoint grpc;
@@ -93,6 +93,6 @@ final class ClientEndpoints implements AutoCloseable {
     @Override
     public void close() {
         http.close();
-        grpc.stop(GOODBYE, Optional.empty());
+        grpc.stop(SHUTDOWN_GRACE, Optional.empty());
     }
 }

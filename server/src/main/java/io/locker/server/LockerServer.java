@@ -28,16 +28,17 @@ import java.util.function.Consumer;
 public final class LockerServer implements AutoCloseable {
     private static final Duration HAND_OVER = Duration.ofSeconds(2);
 
-    private final NodeSecurity protection;
+    private final NodeSecurity nodeSecurity;
     private final ServerEngine engine;
-    private final ClientEndpoints fronts;
+    private final ClientEndpoints endpoints;
     private final NodeMonitor monitor;
     private final Queue<HoldLog> holdLogs = new ConcurrentLinkedQueue<>();
 
-    private LockerServer(NodeSecurity protection, ServerEngine engine, ClientEndpoints fronts, NodeMonitor monitor) {
-        this.protection = protection;
+    private LockerServer(
+            NodeSecurity nodeSecurity, ServerEngine engine, ClientEndpoints endpoints, NodeMonitor monitor) {
+        this.nodeSecurity = nodeSecurity;
         this.engine = engine;
-        this.fronts = fronts;
+        this.endpoints = endpoints;
         this.monitor = monitor;
     }
 
@@ -86,15 +87,15 @@ public final class LockerServer implements AutoCloseable {
         Deque<Runnable> opened = new ArrayDeque<>();
         boolean started = false;
         try {
-            NodeSecurity protection = new NodeSecurity(security, TimeSource.system(), LockerServer::timeOfDay);
-            opened.push(protection::close);
-            NodeMetrics metrics = new NodeMetrics(config, protection, TimeSource.system());
-            ServerEngine engine = engine(config, protection, metrics);
+            NodeSecurity nodeSecurity = new NodeSecurity(security, TimeSource.system(), LockerServer::timeOfDay);
+            opened.push(nodeSecurity::close);
+            NodeMetrics metrics = new NodeMetrics(config, nodeSecurity, TimeSource.system());
+            ServerEngine engine = engine(config, nodeSecurity, metrics);
             opened.push(engine::close);
-            ClientEndpoints fronts = ClientEndpoints.open(config, engine, protection, httpLimits, metrics);
+            ClientEndpoints endpoints = ClientEndpoints.open(config, engine, nodeSecurity, httpLimits, metrics);
             started = true;
             return new LockerServer(
-                    protection, engine, fronts, new NodeMonitor(engine, fronts, metrics, config.cluster()));
+                    nodeSecurity, engine, endpoints, new NodeMonitor(engine, endpoints, metrics, config.cluster()));
         } finally {
             if (!started) {
                 opened.forEach(Runnable::run);
@@ -127,12 +128,12 @@ public final class LockerServer implements AutoCloseable {
         engine.observe(log);
     }
 
-    private static ServerEngine engine(ServerConfig config, NodeSecurity protection, NodeMetrics metrics) {
+    private static ServerEngine engine(ServerConfig config, NodeSecurity nodeSecurity, NodeMetrics metrics) {
         String name = config.self().peer();
         RaftSettings raft = raft(config);
         return new ServerEngine(
                 new EngineSettings(name, config.self().toString(), config.limits(), HAND_OVER),
-                machine -> RaftReplicatedLog.open(raft, protection.peers(), machine, metrics, TimeSource.system()),
+                machine -> RaftReplicatedLog.open(raft, nodeSecurity.peers(), machine, metrics, TimeSource.system()),
                 TimeSource.system(),
                 LockerServer::timeOfDay);
     }
@@ -213,8 +214,8 @@ public final class LockerServer implements AutoCloseable {
     public void close() {
         monitor.close();
         engine.close();
-        fronts.close();
-        protection.close();
+        endpoints.close();
+        nodeSecurity.close();
         holdLogs.forEach(HoldLog::close);
     }
 }

@@ -52,7 +52,7 @@ final class RabbitLogConnection {
     private final AtomicLong highest = new AtomicLong(-1);
     private final Map<Long, CompletableFuture<Long>> pending = new ConcurrentHashMap<>();
     private final ConcurrentSkipListMap<Long, Long> numbersByTag = new ConcurrentSkipListMap<>();
-    private final Set<RabbitStreamReader> readings = ConcurrentHashMap.newKeySet();
+    private final Set<RabbitStreamReader> readers = ConcurrentHashMap.newKeySet();
     private final AtomicReference<@Nullable LockException> dead = new AtomicReference<>();
     private final ReentrantLock sending = new ReentrantLock();
     private final ReentrantLock tailMutex = new ReentrantLock();
@@ -195,7 +195,7 @@ final class RabbitLogConnection {
         BackendUnavailableException told = why instanceof BackendUnavailableException unavailable
                 ? unavailable
                 : new BackendUnavailableException(String.valueOf(why.getMessage()), why);
-        List.copyOf(readings).forEach(reading -> reading.end(told));
+        List.copyOf(readers).forEach(reading -> reading.end(told));
         later(() -> connection.abort(1_000));
     }
 
@@ -217,7 +217,7 @@ final class RabbitLogConnection {
     }
 
     void began(RabbitStreamReader reading) {
-        readings.add(reading);
+        readers.add(reading);
         LockException why = dead.get();
         if (why != null) {
             reading.end(new BackendUnavailableException(String.valueOf(why.getMessage()), why));
@@ -225,7 +225,7 @@ final class RabbitLogConnection {
     }
 
     void ended(RabbitStreamReader reading) {
-        readings.remove(reading);
+        readers.remove(reading);
     }
 
     // Writing.

@@ -35,7 +35,7 @@ final class RabbitLogIdentityFinder {
                 Arrival arrival = RabbitLogConnection.take(reading, link, deadline);
                 begins |= arrival.offset() == 0;
                 RabbitMessage message = arrival.message();
-                if (message != null && says(message, begins)) {
+                if (message != null && statesCreationTime(message, begins)) {
                     return message.made();
                 }
                 if (arrival.offset() >= end && !begins) {
@@ -53,7 +53,7 @@ final class RabbitLogIdentityFinder {
         }
     }
 
-    private static boolean says(RabbitMessage message, boolean begins) {
+    private static boolean statesCreationTime(RabbitMessage message, boolean begins) {
         return begins ? message.kind() == Kind.MADE : message.kind() == Kind.ENTRY || message.kind() == Kind.PART;
     }
 }

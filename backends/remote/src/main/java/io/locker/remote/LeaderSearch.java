@@ -37,7 +37,7 @@ final class LeaderSearch implements AutoCloseable {
     private static final Backoff BACKOFF = Backoff.ofMillis(10, 100);
 
     private final RemoteAddress location;
-    private final ConnectionContext around;
+    private final ConnectionContext context;
     private final TimeSource time;
     private final long deadline;
     private final BooleanSupplier closed;
@@ -66,12 +66,12 @@ final class LeaderSearch implements AutoCloseable {
     private record Attempt(
             CompletableFuture<?> result, @Nullable RemoteConnection connection, long startedAt) {}
 
-    LeaderSearch(RemoteAddress location, ConnectionContext around, long deadline, BooleanSupplier closed) {
+    LeaderSearch(RemoteAddress location, ConnectionContext context, long deadline, BooleanSupplier closed) {
         this.location = location;
-        this.around = around;
+        this.context = context;
         this.deadline = deadline;
         this.closed = closed;
-        time = around.time();
+        time = context.time();
     }
 
     /**
@@ -138,7 +138,7 @@ final class LeaderSearch implements AutoCloseable {
         }
         InetSocketAddress found = new InetSocketAddress(target.number(), node.port());
         RemoteConnection connection =
-                new RemoteConnection(around, node, around.network().channel(node, found));
+                new RemoteConnection(context, node, context.network().channel(node, found));
         try {
             // During an election the node delays its answer. The other half of the time is reserved for the round trip.
             return new Attempt(

@@ -37,13 +37,13 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     /** The allowance for a frame's overhead around a single call. */
     private static final int FRAME_SLACK = 64;
 
-    private final ConnectionContext around;
+    private final ConnectionContext context;
     private final HostPort node;
     private final ManagedChannel channel;
     private final CompletableFuture<Proto.Welcome> welcome = new CompletableFuture<>();
     private final ReentrantLock mutex = new ReentrantLock();
     private final OutgoingCallQueue outgoing = new OutgoingCallQueue();
-    private final ReentrantLock speaking = new ReentrantLock();
+    private final ReentrantLock listenerMutex = new ReentrantLock();
     private volatile @Nullable ServiceListener listener;
     private volatile boolean closed;
     private volatile @Nullable BackendUnavailableException over;
@@ -62,14 +62,14 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
      *
      * @param network the channel factory
      * @param time the clock
-     * @param pulse the keep-alive timeouts
+     * @param keepAlive the keep-alive timeouts
      * @param token the client's access token
      */
     record ConnectionContext(
-            RemoteChannelFactory network, TimeSource time, KeepAliveTimeouts pulse, AccessToken token) {}
+            RemoteChannelFactory network, TimeSource time, KeepAliveTimeouts keepAlive, AccessToken token) {}
 
-    RemoteConnection(ConnectionContext around, HostPort node, ManagedChannel channel) {
-        this.around = around;
+    RemoteConnection(ConnectionContext context, HostPort node, ManagedChannel channel) {
+        this.context = context;
         this.node = node;
         this.channel = channel;
     }
@@ -86,7 +86,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     CompletableFuture<Proto.Welcome> open(Duration maxWait) {
         Metadata headers = new Metadata();
         headers.put(GrpcMetadataKeys.PATIENCE, Long.toString(maxWait.toMillis()));
-        String token = around.token().text();
+        String token = context.token().text();
         if (token != null) {
             headers.put(GrpcMetadataKeys.AUTHORIZATION, "Bearer " + token);
         }
@@ -101,7 +101,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         listener = hearing;
         watch();
         if (over != null) {
-            around.network().later(this::tellEnd);
+            context.network().later(this::tellEnd);
         }
     }
 
@@ -116,7 +116,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         List<Proto.Call> written = new ArrayList<>(calls.size());
         List<ServiceMessage> tooLarge = new ArrayList<>();
         for (ServiceCall call : calls) {
-            around.pulse().learnLease(call);
+            context.keepAlive().learnLease(call);
             Proto.Call one = ServiceCallCodec.write(call);
             if (one.getSerializedSize() > maxFrame - FRAME_SLACK) {
                 tooLarge.add(new ServiceMessage.Failed(
@@ -128,7 +128,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             }
         }
         if (!tooLarge.isEmpty()) {
-            around.network().later(() -> tell(tooLarge));
+            context.network().later(() -> tell(tooLarge));
         }
         enqueue(written);
     }
@@ -154,7 +154,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
                             + OutgoingCallQueue.MOST_BYTES,
                     null));
         } else if (first) {
-            around.network().later(this::flush);
+            context.network().later(this::flush);
         }
     }
 
@@ -181,7 +181,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
 
     @Override
     public void onNext(Proto.Words frame) {
-        heardAt = around.time().nanos();
+        heardAt = context.time().nanos();
         List<ServiceMessage> messages = new ArrayList<>(frame.getWordsCount());
         try {
             for (Proto.Word message : frame.getWordsList()) {
@@ -210,14 +210,14 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     }
 
     private void tell(List<ServiceMessage> messages) {
-        speaking.lock();
+        listenerMutex.lock();
         try {
             ServiceListener hearing = listener;
             if (hearing != null && !closed && !toldEnd && !messages.isEmpty()) {
                 hearing.heard(messages);
             }
         } finally {
-            speaking.unlock();
+            listenerMutex.unlock();
         }
     }
 
@@ -238,12 +238,12 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     void end(BackendUnavailableException why) {
         if (stopStream()) {
             over = why;
-            around.network().later(this::tellEnd);
+            context.network().later(this::tellEnd);
         }
     }
 
     private void tellEnd() {
-        speaking.lock();
+        listenerMutex.lock();
         try {
             ServiceListener hearing = listener;
             BackendUnavailableException why = over;
@@ -252,7 +252,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
                 hearing.ended(why);
             }
         } finally {
-            speaking.unlock();
+            listenerMutex.unlock();
         }
     }
 
@@ -285,39 +285,39 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         flush();
         boolean unused = stopStream();
         // Wait for a listener call that is in progress.
-        speaking.lock();
+        listenerMutex.lock();
         try {
             toldEnd = true;
         } finally {
-            speaking.unlock();
+            listenerMutex.unlock();
         }
     }
 
     private void watch() {
-        heardAt = around.time().nanos();
+        heardAt = context.time().nanos();
         mutex.lock();
         try {
             checkedAt = heardAt;
             askedAt = heardAt;
-            lookAgain();
+            scheduleCheck();
         } finally {
             mutex.unlock();
         }
     }
 
-    private void lookAgain() {
+    private void scheduleCheck() {
         if (!ended) {
-            timer = around.time()
+            timer = context.time()
                     .at(
-                            around.time().nanos() + around.pulse().step(),
-                            () -> around.network().later(this::check));
+                            context.time().nanos() + context.keepAlive().step(),
+                            () -> context.network().later(this::check));
         }
     }
 
     /** Pings a silent node, and ends the connection if a timely ping got no response. */
     private void check() {
-        long now = around.time().nanos();
-        long step = around.pulse().step();
+        long now = context.time().nanos();
+        long step = context.keepAlive().step();
         boolean dead;
         mutex.lock();
         try {
@@ -327,13 +327,13 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
             }
             checkedAt = now;
             long silence = now - heardAt;
-            dead = silence >= around.pulse().limit() && askedAt - heardAt > 0;
-            if (!dead && silence >= around.pulse().askAfter() && askedAt - heardAt <= 0) {
+            dead = silence >= context.keepAlive().limit() && askedAt - heardAt > 0;
+            if (!dead && silence >= context.keepAlive().askAfter() && askedAt - heardAt <= 0) {
                 askedAt = now;
                 outgoing.ping(now == 0 ? 1 : now);
                 flushGuarded();
             }
-            lookAgain();
+            scheduleCheck();
         } finally {
             mutex.unlock();
         }

@@ -48,7 +48,7 @@ final class ReplyCodec {
                             Proto.Reply.Converted.newBuilder().setGrant(CommonFieldCodec.grant(converted.grant())))
                     .build();
         }
-        return isPlain(reply) ? plain(reply) : seldom(reply);
+        return isPlain(reply) ? plain(reply) : rareReply(reply);
     }
 
     private static boolean isPlain(Reply reply) {
@@ -72,7 +72,7 @@ final class ReplyCodec {
         return reply instanceof Reply.Busy ? BUSY : UNKNOWN;
     }
 
-    private static Proto.Reply seldom(Reply reply) {
+    private static Proto.Reply rareReply(Reply reply) {
         Proto.Reply.Builder out = Proto.Reply.newBuilder();
         if (reply instanceof Reply.Refused refused) {
             out.setRefused(Proto.Reply.Refused.newBuilder()

@@ -39,12 +39,12 @@ public final class ServiceMessageCodec {
         } else if (message instanceof ServiceMessage.ReleaseAccepted accepted) {
             out.setReleaseAccepted(Proto.ReleaseAccepted.newBuilder().setId(accepted.id()));
         } else {
-            writeSeldom(message, out);
+            writeRareMessage(message, out);
         }
         return out.build();
     }
 
-    private static void writeSeldom(ServiceMessage message, Proto.Word.Builder out) {
+    private static void writeRareMessage(ServiceMessage message, Proto.Word.Builder out) {
         if (message instanceof ServiceMessage.SessionResumed resumed) {
             Proto.Resumed.Builder inner =
                     Proto.Resumed.newBuilder().setId(resumed.id()).setAlive(resumed.alive());

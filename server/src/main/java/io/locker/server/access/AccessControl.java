@@ -19,7 +19,7 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
     private final ConnectionAcceptor server;
     private final Audit audit;
     private final PolicyWatcher policy;
-    private final Set<AuthorizedConnection> gates = ConcurrentHashMap.newKeySet();
+    private final Set<AuthorizedConnection> connections = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates an authenticator that enforces the rules in the given files.
@@ -48,24 +48,24 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
 
     @Override
     public ConnectionAcceptor admit(Credentials credentials) {
-        AdmittedUser entrant = new AdmittedUser(credentials, known(credentials));
-        if (entrant.rights().isNone()) {
-            throw denied(entrant, "come in");
+        AdmittedUser admitted = new AdmittedUser(credentials, known(credentials));
+        if (admitted.rights().isNone()) {
+            throw denied(admitted, "come in");
         }
-        return new UserConnectionAcceptor(entrant);
+        return new UserConnectionAcceptor(admitted);
     }
 
     /** The acceptor for one user's connections. It is the same for all of that user's credentials. */
     private final class UserConnectionAcceptor implements ConnectionAcceptor {
-        private final AdmittedUser entrant;
+        private final AdmittedUser admitted;
 
-        UserConnectionAcceptor(AdmittedUser entrant) {
-            this.entrant = entrant;
+        UserConnectionAcceptor(AdmittedUser admitted) {
+            this.admitted = admitted;
         }
 
         @Override
         public ClientConnection connect(MessageSink sink) {
-            return open(entrant, sink);
+            return open(admitted, sink);
         }
 
         private AccessControl control() {
@@ -76,24 +76,24 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
         public boolean equals(@Nullable Object other) {
             return other instanceof UserConnectionAcceptor received
                     && received.control() == control()
-                    && received.entrant.user.equals(entrant.user);
+                    && received.admitted.user.equals(admitted.user);
         }
 
         @Override
         public int hashCode() {
-            return entrant.user.hashCode();
+            return admitted.user.hashCode();
         }
     }
 
-    private ClientConnection open(AdmittedUser entrant, MessageSink sink) {
-        AuthorizedConnection gate = new AuthorizedConnection(entrant, sink);
-        gate.open(server.connect(gate));
-        gates.add(gate);
-        if (!entrant.isWelcome()) {
-            gate.close();
-            throw denied(entrant, "come in");
+    private ClientConnection open(AdmittedUser admitted, MessageSink sink) {
+        AuthorizedConnection connection = new AuthorizedConnection(admitted, sink);
+        connection.open(server.connect(connection));
+        connections.add(connection);
+        if (!admitted.isAdmitted()) {
+            connection.close();
+            throw denied(admitted, "come in");
         }
-        return gate;
+        return connection;
     }
 
     @Override
@@ -104,17 +104,17 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
 
     @Override
     public Administrator requireAdministrator(Credentials credentials) {
-        AdmittedUser entrant = new AdmittedUser(credentials, known(credentials));
-        if (!entrant.rights().mayAnywhere(Permission.ADMINISTER)) {
-            throw denied(entrant, Permission.ADMINISTER.toString());
+        AdmittedUser admitted = new AdmittedUser(credentials, known(credentials));
+        if (!admitted.rights().mayAnywhere(Permission.ADMINISTER)) {
+            throw denied(admitted, Permission.ADMINISTER.toString());
         }
-        return new Administrator(entrant.user().name(), audit);
+        return new Administrator(admitted.user().name(), audit);
     }
 
-    private NotPermittedException denied(AdmittedUser entrant, String what) {
-        audit.turnedAway(entrant.user().name(), entrant.credentials.from(), what);
+    private NotPermittedException denied(AdmittedUser admitted, String what) {
+        audit.turnedAway(admitted.user().name(), admitted.credentials.from(), what);
         return new NotPermittedException(
-                "The user does not have the required permission. user=" + entrant.user() + " verb=\"" + what + "\"",
+                "The user does not have the required permission. user=" + admitted.user() + " verb=\"" + what + "\"",
                 null);
     }
 
@@ -147,10 +147,10 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
     }
 
     private void turnAway() {
-        for (AuthorizedConnection gate : gates) {
-            if (!gate.entry().isWelcome()) {
-                gate.turnAway("The server no longer grants this user access. user="
-                        + gate.entry().user());
+        for (AuthorizedConnection connection : connections) {
+            if (!connection.connectedUser().isAdmitted()) {
+                connection.turnAway("The server no longer grants this user access. user="
+                        + connection.connectedUser().user());
             }
         }
     }
@@ -188,13 +188,13 @@ public final class AccessControl implements ClientAuthenticator, AutoCloseable {
 
         /** Returns whether the client would be admitted now. */
         @Override
-        public boolean isWelcome() {
+        public boolean isAdmitted() {
             return !rights().isNone() && find(credentials).filter(user::equals).isPresent();
         }
 
         @Override
-        public void left(AuthorizedConnection gate) {
-            gates.remove(gate);
+        public void left(AuthorizedConnection connection) {
+            connections.remove(connection);
         }
     }
 }

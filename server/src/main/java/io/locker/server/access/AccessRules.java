@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 final class AccessRules {
     private static final System.Logger LOG = System.getLogger(AccessRules.class.getName());
     /** Matches a trailing comma, an ambiguous comment, or quotes around the whole text. */
-    private static final Pattern MORE = Pattern.compile(",([\\s\\h]|$)|[\\s\\h]#|^([\"']).*\\2$");
+    private static final Pattern SUSPICIOUS_NAME = Pattern.compile(",([\\s\\h]|$)|[\\s\\h]#|^([\"']).*\\2$");
 
     private static final Pattern SEVERAL = Pattern.compile("[,\\s\\h]");
 
@@ -165,7 +165,7 @@ final class AccessRules {
          * lock.
          */
         private static NamePattern names(int number, String written) {
-            if (MORE.matcher(written).find()) {
+            if (SUSPICIOUS_NAME.matcher(written).find()) {
                 throw new IllegalArgumentException(
                         "A line must have one name, optionally ending in a star; put further names and comments on"
                                 + " separate lines. names=" + written);

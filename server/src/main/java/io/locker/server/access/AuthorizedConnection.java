@@ -18,13 +18,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * forwards allowed calls in the user's namespace. A denied call never reaches the server.
  */
 final class AuthorizedConnection implements ClientConnection, MessageSink {
-    private final ConnectedUser entry;
+    private final ConnectedUser connectedUser;
     private final MessageSink sink;
-    private final SerialMessageSender mouth;
-    private final SessionNamespace naming;
-    private final ResponseFilter telling;
+    private final SerialMessageSender sender;
+    private final SessionNamespace namespace;
+    private final ResponseFilter responseFilter;
     private final FilteredNameListing listings = new FilteredNameListing();
-    private final PendingAuditEntries acts;
+    private final PendingAuditEntries pendingAudit;
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Optional<ClientConnection> server = Optional.empty();
 
@@ -40,28 +40,28 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
         Audit audit();
 
         /** Returns whether the user would still be admitted. */
-        boolean isWelcome();
+        boolean isAdmitted();
 
         /** Called when the connection has ended. */
-        void left(AuthorizedConnection gate);
+        void left(AuthorizedConnection connection);
     }
 
-    AuthorizedConnection(ConnectedUser entry, MessageSink sink) {
-        this.entry = entry;
+    AuthorizedConnection(ConnectedUser connectedUser, MessageSink sink) {
+        this.connectedUser = connectedUser;
         this.sink = sink;
-        mouth = new SerialMessageSender(sink);
-        naming = new SessionNamespace(entry.user());
-        telling = new ResponseFilter(naming);
-        acts = new PendingAuditEntries(entry.user().name(), entry.audit());
+        sender = new SerialMessageSender(sink);
+        namespace = new SessionNamespace(connectedUser.user());
+        responseFilter = new ResponseFilter(namespace);
+        pendingAudit = new PendingAuditEntries(connectedUser.user().name(), connectedUser.audit());
     }
 
-    ConnectedUser entry() {
-        return entry;
+    ConnectedUser connectedUser() {
+        return connectedUser;
     }
 
     /** Attaches this connection to the server. */
     void open(ClientConnection clientConnection) {
-        acts.connected(clientConnection);
+        pendingAudit.connected(clientConnection);
         server = Optional.of(clientConnection);
         if (closed.get()) {
             clientConnection.close();
@@ -72,21 +72,21 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
 
     @Override
     public void send(List<ServiceCall> calls) {
-        UserPermissions rights = entry.rights();
-        CommandAuthorizer checks = new CommandAuthorizer(entry.user(), rights);
+        UserPermissions rights = connectedUser.rights();
+        CommandAuthorizer checks = new CommandAuthorizer(connectedUser.user(), rights);
         List<ServiceCall> passed = new ArrayList<>(calls.size());
         List<ServiceMessage> refused = new ArrayList<>(0);
         for (ServiceCall call : calls) {
             try {
                 pass(call, checks, rights, passed);
             } catch (Denied e) {
-                entry.audit().denied(entry.user().name(), e.verb(), e.lock());
+                connectedUser.audit().denied(connectedUser.user().name(), e.verb(), e.lock());
                 refused.add(new ServiceMessage.Failed(call.id(), e.told()));
             } catch (LockException e) {
                 refused.add(new ServiceMessage.Failed(call.id(), e));
             }
         }
-        mouth.say(refused);
+        sender.say(refused);
         if (!passed.isEmpty()) {
             server.ifPresent(clientConnection -> clientConnection.send(passed));
         }
@@ -95,12 +95,12 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
     private void pass(ServiceCall call, CommandAuthorizer checks, UserPermissions rights, List<ServiceCall> passed)
             throws Denied {
         if (call instanceof ServiceCall.ExecuteCommand carry) {
-            Command command = naming.toTable(carry.command());
+            Command command = namespace.toTable(carry.command());
             checks.check(command);
-            acts.begin(call.id(), command);
+            pendingAudit.begin(call.id(), command);
             passed.add(new ServiceCall.ExecuteCommand(call.id(), command, carry.mayDefer()));
         } else if (call instanceof ServiceCall.ResumeSession resume) {
-            passed.add(new ServiceCall.ResumeSession(call.id(), naming.toTable(resume.session())));
+            passed.add(new ServiceCall.ResumeSession(call.id(), namespace.toTable(resume.session())));
         } else if (call instanceof ServiceCall.InspectLock inspect) {
             checks.require(Permission.INSPECT, inspect.name().value());
             passed.add(call);
@@ -108,7 +108,7 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
             List<ServiceCall> asked = listings.ask(list, rights);
             passed.addAll(asked);
             if (asked.isEmpty()) {
-                mouth.say(List.of(new ServiceMessage.NamesListed(call.id(), List.of())));
+                sender.say(List.of(new ServiceMessage.NamesListed(call.id(), List.of())));
             }
         }
     }
@@ -117,21 +117,21 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
 
     @Override
     public void deliver(List<ServiceMessage> messages) {
-        UserPermissions rights = entry.rights();
+        UserPermissions rights = connectedUser.rights();
         List<ServiceMessage> told = new ArrayList<>(messages.size());
         for (ServiceMessage message : messages) {
             ServiceMessage.Response answer =
                     message instanceof ServiceMessage.Response one ? listings.answered(one, rights) : null;
             if (answer != null) {
-                acts.answered(answer);
-                told.add(telling.asUserSees(answer, rights));
+                pendingAudit.answered(answer);
+                told.add(responseFilter.asUserSees(answer, rights));
             } else if (message instanceof ServiceMessage.SessionEvent happened) {
-                told.add(telling.asUserSees(happened));
+                told.add(responseFilter.asUserSees(happened));
             } else if (message instanceof ServiceMessage.ReleaseAccepted) {
                 told.add(message);
             }
         }
-        mouth.say(told);
+        sender.say(told);
     }
 
     @Override
@@ -141,28 +141,28 @@ final class AuthorizedConnection implements ClientConnection, MessageSink {
 
     @Override
     public void end(BackendUnavailableException why, Optional<String> leader) {
-        mouth.end(why, leader);
+        sender.end(why, leader);
         leave();
     }
 
     /** Ends the connection because the user has lost access. */
     void turnAway(String why) {
         server.ifPresent(ClientConnection::close);
-        mouth.end(new BackendUnavailableException(why, null), Optional.empty());
+        sender.end(new BackendUnavailableException(why, null), Optional.empty());
         leave();
     }
 
     @Override
     public void close() {
-        mouth.close();
+        sender.close();
         server.ifPresent(ClientConnection::close);
         leave();
     }
 
     private void leave() {
         if (closed.compareAndSet(false, true)) {
-            entry.left(this);
-            acts.end();
+            connectedUser.left(this);
+            pendingAudit.end();
         }
     }
 }

@@ -16,7 +16,7 @@ public final class ConfigLineReader {
     private static final char BYTE_ORDER_MARK = '\ufeff';
 
     private static final char ZERO_WIDTH_SPACE = '\u200b';
-    private static final Pattern REMARK = Pattern.compile("[\\s\\h]#([\\s\\h]|$)");
+    private static final Pattern COMMENT = Pattern.compile("[\\s\\h]#([\\s\\h]|$)");
 
     private ConfigLineReader() {}
 
@@ -78,7 +78,7 @@ public final class ConfigLineReader {
 
     /** Removes a trailing comment, which begins at a {@code #} surrounded by white space. */
     static String withoutRemark(String text) {
-        Matcher remark = REMARK.matcher(text);
+        Matcher remark = COMMENT.matcher(text);
         return remark.find() ? strip(text.substring(0, remark.start())) : text;
     }
 

@@ -16,10 +16,10 @@ final class ResponseFilter {
     /** The placeholder for a name that the user may not see. */
     static final LockName HIDDEN = new LockName("(hidden)");
 
-    private final SessionNamespace naming;
+    private final SessionNamespace namespace;
 
-    ResponseFilter(SessionNamespace naming) {
-        this.naming = naming;
+    ResponseFilter(SessionNamespace namespace) {
+        this.namespace = namespace;
     }
 
     ServiceMessage.Response asUserSees(ServiceMessage.Response answer, UserPermissions rights) {
@@ -31,7 +31,7 @@ final class ResponseFilter {
             List<ServiceMessage.ClaimStatus> standings = resumed.standings().stream()
                     .map(one -> new ServiceMessage.ClaimStatus(
                             one.lock(),
-                            naming.toUser(one.claim()),
+                            namespace.toUser(one.claim()),
                             asUserSees(one.reply(), rights),
                             one.surroundings()))
                     .toList();
@@ -39,7 +39,7 @@ final class ResponseFilter {
         }
         if (answer instanceof ServiceMessage.LockInspected inspected) {
             String document =
-                    LockDocumentCodec.renamed(inspected.document(), claim -> shown(claim, rights), naming::toUser);
+                    LockDocumentCodec.renamed(inspected.document(), claim -> shown(claim, rights), namespace::toUser);
             return new ServiceMessage.LockInspected(inspected.id(), document, inspected.waiting(), inspected.now());
         }
         return answer;
@@ -50,8 +50,8 @@ final class ResponseFilter {
      * inspect.
      */
     private Claim shown(Claim claim, UserPermissions rights) {
-        Claim out = naming.toUser(claim);
-        if (naming.isOwn(claim.id()) || claim.together().isEmpty()) {
+        Claim out = namespace.toUser(claim);
+        if (namespace.isOwn(claim.id()) || claim.together().isEmpty()) {
             return out;
         }
         List<LockName> seen = claim.together().stream()
@@ -76,14 +76,14 @@ final class ResponseFilter {
     }
 
     private Reply.DeadlockStep asUserSees(Reply.DeadlockStep wait, UserPermissions rights) {
-        boolean visible = naming.isOwn(wait.claim())
+        boolean visible = namespace.isOwn(wait.claim())
                 || rights.may(Permission.INSPECT, wait.lock().value());
         return new Reply.DeadlockStep(
-                naming.outActor(wait.actor()), naming.toUser(wait.claim()), visible ? wait.lock() : HIDDEN);
+                namespace.outActor(wait.actor()), namespace.toUser(wait.claim()), visible ? wait.lock() : HIDDEN);
     }
 
     private Grant asUserSees(Grant grant) {
-        return new Grant(naming.toUser(grant.claim()), grant.token(), grant.since());
+        return new Grant(namespace.toUser(grant.claim()), grant.token(), grant.since());
     }
 
     ServiceMessage.SessionEvent asUserSees(ServiceMessage.SessionEvent happened) {
@@ -98,15 +98,15 @@ final class ResponseFilter {
             return new Event.Converted(converted.lock(), asUserSees(converted.grant()));
         }
         if (event instanceof Event.Broken broken) {
-            return new Event.Broken(broken.lock(), naming.toUser(broken.claim()), broken.note());
+            return new Event.Broken(broken.lock(), namespace.toUser(broken.claim()), broken.note());
         }
         if (event instanceof Event.Settled settled) {
-            return new Event.Settled(settled.lock(), naming.toUser(settled.claim()), settled.result());
+            return new Event.Settled(settled.lock(), namespace.toUser(settled.claim()), settled.result());
         }
         if (event instanceof Event.Contended contended) {
-            return new Event.Contended(contended.lock(), naming.toUser(contended.claim()));
+            return new Event.Contended(contended.lock(), namespace.toUser(contended.claim()));
         }
         Event.SessionEnded ended = (Event.SessionEnded) event;
-        return new Event.SessionEnded(naming.toUser(ended.session()), ended.expired());
+        return new Event.SessionEnded(namespace.toUser(ended.session()), ended.expired());
     }
 }

@@ -131,7 +131,7 @@ final class Settings {
         return Optional.ofNullable(found.get(setting))
                 .filter(one -> !(one.text().isEmpty() && one.where().equals(setting.variable())))
                 .map(Found::text)
-                .map(text -> meant(setting, () -> ShellValueParser.read(text, environment)));
+                .map(text -> parsed(setting, () -> ShellValueParser.read(text, environment)));
     }
 
     /** Returns the configured value, unparsed. */
@@ -139,7 +139,7 @@ final class Settings {
         return Optional.ofNullable(found.get(setting)).map(Found::text);
     }
 
-    private <T> T meant(Setting setting, Supplier<T> reading) {
+    private <T> T parsed(Setting setting, Supplier<T> reading) {
         try {
             return reading.get();
         } catch (IllegalArgumentException e) {
@@ -175,7 +175,7 @@ final class Settings {
 
     /** Returns the value as an absolute path. */
     Optional<Path> path(Setting setting) {
-        return value(setting).map(value -> meant(setting, () -> value.path(environment)));
+        return value(setting).map(value -> parsed(setting, () -> value.path(environment)));
     }
 
     boolean isOn(Setting setting) {

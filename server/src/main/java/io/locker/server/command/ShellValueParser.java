@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
  */
 final class ShellValueParser {
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:\\{([^}]*)}|([A-Za-z_][A-Za-z0-9_]*)|[({])|`");
-    private static final Pattern REMARK = Pattern.compile("(^|[\\s\\h])#");
-    private static final Pattern OTHER_REMARK = Pattern.compile("[\\s\\h](;|//)");
+    private static final Pattern COMMENT = Pattern.compile("(^|[\\s\\h])#");
+    private static final Pattern OTHER_COMMENT = Pattern.compile("[\\s\\h](;|//)");
     private static final Pattern ADDRESS = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+:.*");
     /** Punctuation that suggests a mistake at either end of a path, including typographic quotes. */
-    private static final String ODD = "\"'`,;=\u2018\u2019\u201a\u201c\u201d\u201e\u00ab\u00bb";
+    private static final String SUSPICIOUS_PUNCTUATION = "\"'`,;=\u2018\u2019\u201a\u201c\u201d\u201e\u00ab\u00bb";
 
     private final String text;
     private final boolean literal;
@@ -42,7 +42,7 @@ final class ShellValueParser {
             }
             text = text.substring(1, end);
         } else {
-            Matcher remark = REMARK.matcher(text);
+            Matcher remark = COMMENT.matcher(text);
             text = remark.find() ? ConfigLineReader.strip(text.substring(0, remark.start())) : text;
         }
         if (text.isEmpty()) {
@@ -51,7 +51,7 @@ final class ShellValueParser {
         if (quote == '\'') {
             return new ShellValueParser(text, true);
         }
-        if (!quoted && OTHER_REMARK.matcher(text).find()) {
+        if (!quoted && OTHER_COMMENT.matcher(text).find()) {
             throw new IllegalArgumentException(
                     "A comment must begin with #; if this is not a comment, quote the value.");
         }
@@ -102,7 +102,9 @@ final class ShellValueParser {
         if (!home && text.startsWith("~")) {
             throw new IllegalArgumentException("~user is not expanded; write the full path.");
         }
-        if (!literal && (ODD.indexOf(text.charAt(0)) >= 0 || ODD.indexOf(text.charAt(text.length() - 1)) >= 0)) {
+        if (!literal
+                && (SUSPICIOUS_PUNCTUATION.indexOf(text.charAt(0)) >= 0
+                        || SUSPICIOUS_PUNCTUATION.indexOf(text.charAt(text.length() - 1)) >= 0)) {
             throw new IllegalArgumentException(
                     "The path begins or ends with punctuation; if that is intended, use single quotes.");
         }

@@ -164,7 +164,7 @@ final class ServerCore {
             call.fail(new BackendUnavailableException(
                     "The server is overloaded; try again later. calls=" + limits.calls(), null));
         } else if (call.call() instanceof ServiceCall.ExecuteCommand carry) {
-            carry(call, carry.command(), now);
+            submitCommand(call, carry.command(), now);
         } else if (call.call() instanceof ServiceCall.ResumeSession resume) {
             sessionExpiry.sign(resume.session(), served.table(), now);
             asked.add(call);
@@ -173,7 +173,7 @@ final class ServerCore {
         }
     }
 
-    private void carry(ClientCall call, Command command, long now) {
+    private void submitCommand(ClientCall call, Command command, long now) {
         if (!ServiceMessageTranslator.isOfClients(command)) {
             call.fail(new NotPermittedException("A client may not send this command. command=" + command, null));
             return;

@@ -51,7 +51,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     private final ReentrantLock lock = new ReentrantLock();
     private final ConcurrentLinkedQueue<Runnable> inputs = new ConcurrentLinkedQueue<>();
     private final ConcurrentLinkedQueue<QueuedClientConnection> toDrain = new ConcurrentLinkedQueue<>();
-    private final Map<ClientConnectionState, QueuedClientConnection> shells = new HashMap<>();
+    private final Map<ClientConnectionState, QueuedClientConnection> queuedConnections = new HashMap<>();
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final CompletableFuture<LogException> failure = new CompletableFuture<>();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -59,10 +59,10 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     /** The clients that wait for a leader, by number, and the last number used. Added to only under the lock. */
     private final Map<Long, CompletableFuture<Void>> waiting = new ConcurrentHashMap<>();
 
-    private long waited;
+    private long lastWaiterId;
 
-    private final SnapshotTrigger pace;
-    private final EarliestDeadlineTimer wake;
+    private final SnapshotTrigger snapshotTrigger;
+    private final EarliestDeadlineTimer timer;
     private volatile CountDownLatch leading = new CountDownLatch(0);
     private volatile @Nullable ReplicatedLog log;
     private volatile @Nullable String signature;
@@ -85,8 +85,8 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         this.time = time;
         this.clock = clock;
         core = new ServerCore(settings.node(), settings.signature(), settings.limits());
-        pace = new SnapshotTrigger(settings.limits().snapshotBytes());
-        wake = new EarliestDeadlineTimer(time, this::processInputs);
+        snapshotTrigger = new SnapshotTrigger(settings.limits().snapshotBytes());
+        timer = new EarliestDeadlineTimer(time, this::processInputs);
         log = opener.apply(new TableStateMachine());
         processInputs();
     }
@@ -118,9 +118,9 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             if (!core.serves()) {
                 throw core.refusal();
             }
-            QueuedClientConnection shell = new QueuedClientConnection(this, sink, core.open());
-            shells.put(shell.connection(), shell);
-            return shell;
+            QueuedClientConnection queued = new QueuedClientConnection(this, sink, core.open());
+            queuedConnections.put(queued.connection(), queued);
+            return queued;
         });
     }
 
@@ -235,8 +235,8 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             if (isSettled() || waiting.size() >= MOST_WAITING) {
                 waits.complete(null);
             } else {
-                waited++;
-                long number = waited;
+                lastWaiterId++;
+                long number = lastWaiterId;
                 waiting.put(number, waits);
                 var unused = waits.whenComplete((nothing, why) -> waiting.remove(number));
             }
@@ -255,10 +255,10 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
     }
 
     /** Called when a client has closed its connection. */
-    void closed(QueuedClientConnection shell) {
+    void closed(QueuedClientConnection queued) {
         submit(() -> {
-            shells.remove(shell.connection());
-            core.closed(shell.connection());
+            queuedConnections.remove(queued.connection());
+            core.closed(queued.connection());
         });
     }
 
@@ -328,7 +328,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             }
         }
         collect();
-        wake.runAt(core.due(now), now);
+        timer.runAt(core.due(now), now);
     }
 
     private void append(AppendBatch batch, ReplicatedLog to) {
@@ -338,14 +338,15 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
 
     private void collect() {
         for (ClientConnectionState connection : core.takeConnectionsWithOutput()) {
-            QueuedClientConnection shell = connection.isEnded() ? shells.remove(connection) : shells.get(connection);
-            if (shell == null) {
+            QueuedClientConnection queued =
+                    connection.isEnded() ? queuedConnections.remove(connection) : queuedConnections.get(connection);
+            if (queued == null) {
                 continue;
             }
-            if (shell.take() > settings.limits().ofConnection().unsentWords()) {
+            if (queued.take() > settings.limits().ofConnection().unsentWords()) {
                 inputs.add(() -> core.end(connection, "The client is not reading its responses."));
             }
-            toDrain.add(shell);
+            toDrain.add(queued);
         }
         if (!waiting.isEmpty() && isSettled()) {
             waiting.values().forEach(waits -> waits.complete(null));
@@ -354,9 +355,9 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
 
     /** Delivers the outgoing messages. The caller must not hold the lock. */
     private void drain() {
-        for (QueuedClientConnection shell = toDrain.poll(); shell != null; shell = toDrain.poll()) {
-            ClientConnectionState connection = shell.connection();
-            if (shell.drain() > settings.limits().ofConnection().unsentBytes()) {
+        for (QueuedClientConnection queued = toDrain.poll(); queued != null; queued = toDrain.poll()) {
+            ClientConnectionState connection = queued.connection();
+            if (queued.drain() > settings.limits().ofConnection().unsentBytes()) {
                 inputs.add(() -> core.end(connection, "The client is not reading its responses."));
             }
         }
@@ -381,8 +382,8 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
             signature = read.entry().writer();
             locked(() -> core.apply(index, read, time.nanos()));
             ReplicatedLog open = log;
-            if (open != null && pace.applied(entry.length)) {
-                pace.asked(open.snapshot());
+            if (open != null && snapshotTrigger.applied(entry.length)) {
+                snapshotTrigger.asked(open.snapshot());
             }
         }
 
@@ -409,11 +410,11 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
 
         @Override
         public Image save() {
-            pace.taken();
+            snapshotTrigger.taken();
             ReplicatedLockTable.Image image = withCoreLocked(() -> core.served().image());
             return out -> {
                 image.writeTo(out);
-                pace.saved(image.bytes());
+                snapshotTrigger.saved(image.bytes());
             };
         }
 
@@ -478,7 +479,7 @@ public final class ServerEngine implements ConnectionAcceptor, NodeAdministratio
         boolean unused = withCoreLocked(() -> {
             core.stopLeading(Optional.empty());
             collect();
-            wake.close();
+            timer.close();
             return true;
         });
     }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * depend on that wait here.
  */
 final class SessionExpiry {
-    private static final long AGAIN = 1_000_000_000L;
+    private static final long RETRY_NANOS = 1_000_000_000L;
     private static final int MOST_AT_ONCE = 128;
 
     private final SessionExpiryTracker watch = new SessionExpiryTracker();
@@ -37,8 +37,8 @@ final class SessionExpiry {
 
     /** Returns the commands that end expired sessions; only some of them if there are many. */
     List<Command> expireCommands(LockTable table, long now) {
-        for (Command verdict : watch.overdue(table, now, 0, AGAIN)) {
-            if (verdict instanceof Command.ExpireSession expire) {
+        for (Command expiry : watch.overdue(table, now, 0, RETRY_NANOS)) {
+            if (expiry instanceof Command.ExpireSession expire) {
                 silent.add(expire.session());
             }
         }

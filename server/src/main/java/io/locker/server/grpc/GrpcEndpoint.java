@@ -47,7 +47,7 @@ public final class GrpcEndpoint implements AutoCloseable {
     private static final Duration HANDSHAKE_WITHIN = Duration.ofSeconds(10);
     private static final Duration SHORTEST_PING = Duration.ofMillis(500);
     /** The maximum wait for a leader. After that a client should try another node, as this one may be partitioned. */
-    private static final Duration LONGEST_HOLD = Duration.ofSeconds(1);
+    private static final Duration MAX_LEADER_WAIT = Duration.ofSeconds(1);
 
     private final Settings settings;
     private final NodeAdministration node;
@@ -212,7 +212,7 @@ public final class GrpcEndpoint implements AutoCloseable {
 
     /** Runs a retry once this node serves or knows the leader, or when the wait times out. */
     void hold(Duration atMost, Runnable again) {
-        Duration time = atMost.compareTo(LONGEST_HOLD) < 0 ? atMost : LONGEST_HOLD;
+        Duration time = atMost.compareTo(MAX_LEADER_WAIT) < 0 ? atMost : MAX_LEADER_WAIT;
         CompletableFuture<Void> unused = node.settled()
                 .completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS)
                 .thenRunAsync(Context.current().wrap(again), this::aside);

@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write shows as a failed connection
 final class EventStream {
     /** The interval of keep-alive comments, which stop proxies from closing the stream as idle. */
-    private static final Duration BREATH = Duration.ofSeconds(10);
+    private static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(10);
 
     private final Channel channel;
     private final List<Runnable> whenOver = new ArrayList<>();
@@ -75,7 +75,10 @@ final class EventStream {
         channel.writeAndFlush(head, channel.voidPromise());
         timers.add(loop().schedule(this::end, atMost.toMillis(), TimeUnit.MILLISECONDS));
         timers.add(loop().scheduleAtFixedRate(
-                        () -> write(":\n\n"), BREATH.toMillis(), BREATH.toMillis(), TimeUnit.MILLISECONDS));
+                        () -> write(":\n\n"),
+                        KEEP_ALIVE_INTERVAL.toMillis(),
+                        KEEP_ALIVE_INTERVAL.toMillis(),
+                        TimeUnit.MILLISECONDS));
         channel.closeFuture().addListener(closed -> stop());
     }
 

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // the exchange receives every outcome
 final class PendingClaimRequest implements SessionListener {
     /** The number of heartbeats per lease that the server sends for a waiting session. */
-    private static final int SIGNS = 4;
+    private static final int HEARTBEATS_PER_LEASE = 4;
 
     private final Exchange exchange;
     private final EngineConnection connection;
@@ -45,7 +45,7 @@ final class PendingClaimRequest implements SessionListener {
     private final long began;
     private final List<ScheduledFuture<?>> timers = new ArrayList<>();
     private ClaimRequestParameters operation;
-    private long sign;
+    private long lastHeartbeat;
     /** Whether events now refer to this claim, and not to an earlier one with the same id. */
     private boolean begun;
 
@@ -59,7 +59,7 @@ final class PendingClaimRequest implements SessionListener {
         this.claims = claims;
         this.operation = operation;
         began = claims.now();
-        sign = began;
+        lastHeartbeat = began;
     }
 
     @Override
@@ -185,7 +185,7 @@ final class PendingClaimRequest implements SessionListener {
 
     /** Requests the session's state, and subscribes to its events. */
     private void checkSession() {
-        sign = claims.now();
+        lastHeartbeat = claims.now();
         connection.resume(loop(), id().session()).whenComplete(then(this::sessionSeen));
     }
 
@@ -220,11 +220,11 @@ final class PendingClaimRequest implements SessionListener {
     }
 
     private void keepSessionAlive() {
-        timers.add(exchange.later(Duration.ofMillis(operation.session().leaseMillis() / SIGNS), () -> {
+        timers.add(exchange.later(Duration.ofMillis(operation.session().leaseMillis() / HEARTBEATS_PER_LEASE), () -> {
             if (!over) {
                 long sent = claims.now();
                 connection.reply(loop(), new Command.Heartbeat(id().session())).whenComplete((reply, failure) -> {
-                    sign = failure == null ? sent : sign;
+                    lastHeartbeat = failure == null ? sent : lastHeartbeat;
                 });
                 keepSessionAlive();
             }
@@ -257,7 +257,7 @@ final class PendingClaimRequest implements SessionListener {
     }
 
     private Duration remaining() {
-        return Duration.ofMillis(operation.session().leaseMillis()).minusNanos(claims.now() - sign);
+        return Duration.ofMillis(operation.session().leaseMillis()).minusNanos(claims.now() - lastHeartbeat);
     }
 
     private void held(Grant grant) {

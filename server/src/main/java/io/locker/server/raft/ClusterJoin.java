@@ -27,11 +27,11 @@ final class ClusterJoin implements AutoCloseable {
     private static final Duration LISTENING = Duration.ofMillis(900);
 
     private static final long PAUSE = 100_000_000L;
-    private static final int LONGER = 10;
+    private static final int LONG_WAIT_ROUNDS = 10;
     private static final String NOT_TAKEN_IN =
             "The leader must add this node: automatically if it was a member, otherwise through locker cluster add.";
 
-    private final JoiningNode inside;
+    private final JoiningNode joiningNode;
     private final PeerStatusClient statusClient;
     private final List<String> others;
     private final boolean foundsAlone;
@@ -61,8 +61,8 @@ final class ClusterJoin implements AutoCloseable {
         void failed(LogException why);
     }
 
-    ClusterJoin(JoiningNode inside, PeerStatusClient statusClient, RaftSettings settings) {
-        this.inside = inside;
+    ClusterJoin(JoiningNode joiningNode, PeerStatusClient statusClient, RaftSettings settings) {
+        this.joiningNode = joiningNode;
         this.statusClient = statusClient;
         others = settings.group().nodes().stream()
                 .filter(node -> !node.equals(settings.address()))
@@ -98,13 +98,13 @@ final class ClusterJoin implements AutoCloseable {
             try {
                 if (role != null) {
                     decide(role, time);
-                    waitsFor = inside.isOutside() ? NOT_TAKEN_IN : "";
+                    waitsFor = joiningNode.isOutside() ? NOT_TAKEN_IN : "";
                 }
                 apply();
             } catch (LogException e) {
-                inside.failed(e);
+                joiningNode.failed(e);
             } catch (RuntimeException e) {
-                inside.failed(new LogException("The node cannot join the cluster. why=\"" + e + "\"", e));
+                joiningNode.failed(new LogException("The node cannot join the cluster. why=\"" + e + "\"", e));
             }
         });
     }
@@ -116,8 +116,8 @@ final class ClusterJoin implements AutoCloseable {
         while (!closed) {
             String latest = caller;
             Optional<BootstrapDecision.Role> decided = latest == null
-                    ? role.evaluateRound(statusClient.askAll(others, inside.standing()))
-                    : role.evaluateCaller(latest, statusClient.askAll(List.of(latest), inside.standing()));
+                    ? role.evaluateRound(statusClient.askAll(others, joiningNode.standing()))
+                    : role.evaluateCaller(latest, statusClient.askAll(List.of(latest), joiningNode.standing()));
             if (decided.isPresent()) {
                 if (latest != null) {
                     LOG.log(
@@ -125,21 +125,21 @@ final class ClusterJoin implements AutoCloseable {
                             "An existing cluster lists this node as a member, so the node is joining it instead of"
                                     + " creating a new cluster. caller=" + latest);
                 }
-                inside.begin(decided.get());
+                joiningNode.begin(decided.get());
                 return;
             }
-            say(role.waitsFor(), LONGER);
+            reportWaiting(role.waitsFor(), LONG_WAIT_ROUNDS);
             pause(1);
         }
     }
 
     private void apply() {
-        while (!closed && inside.isOutside()) {
+        while (!closed && joiningNode.isOutside()) {
             String latest = caller;
-            var unused = statusClient.askAll(latest == null ? others : List.of(latest), inside.standing());
-            pause(LONGER);
-            if (inside.isOutside() && !inside.isVoter()) {
-                say(NOT_TAKEN_IN, 2);
+            var unused = statusClient.askAll(latest == null ? others : List.of(latest), joiningNode.standing());
+            pause(LONG_WAIT_ROUNDS);
+            if (joiningNode.isOutside() && !joiningNode.isVoter()) {
+                reportWaiting(NOT_TAKEN_IN, 2);
             }
         }
         waitsFor = "";
@@ -147,7 +147,7 @@ final class ClusterJoin implements AutoCloseable {
     }
 
     /** Logs a reason for waiting once it has persisted for {@code enough} rounds; a brief one is not logged. */
-    private void say(String reason, int enough) {
+    private void reportWaiting(String reason, int enough) {
         times = waitsFor.equals(reason) ? times + 1 : 1;
         waitsFor = reason;
         if (times == enough) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class PeerRpcFactory extends BoltRaftRpcFactory {
 
     /** A vote request waits for a new connection for the election timeout divided by this number. */
-    private static final int PARTS_OF_A_VOTE = 5;
+    private static final int CONNECT_WAIT_DIVISOR = 5;
 
     /** Creates the factory. Called by SOFAJRaft. */
     public PeerRpcFactory() {}
@@ -44,7 +44,7 @@ public final class PeerRpcFactory extends BoltRaftRpcFactory {
             return super.createRpcClient(helper);
         }
         RpcClient client =
-                new PeerRpcClient(Duration.ofMillis(node.options().getElectionTimeoutMs() / PARTS_OF_A_VOTE));
+                new PeerRpcClient(Duration.ofMillis(node.options().getElectionTimeoutMs() / CONNECT_WAIT_DIVISOR));
         node.config(client);
         return client;
     }

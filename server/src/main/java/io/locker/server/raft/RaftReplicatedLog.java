@@ -46,7 +46,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     private final PeerServer port;
     private final PeerStatusClient statusClient;
     private final MembershipChanges members;
-    private final ClusterJoin entrance;
+    private final ClusterJoin clusterJoin;
     private final SecondClusterGuard guard;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final ReentrantLock changing = new ReentrantLock();
@@ -67,7 +67,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         adapter = new RaftStateMachine(machine, guard::membersCommitted);
         statusClient = new PeerStatusClient(tls);
         members = new MembershipChanges(this::node, this::standing, statusClient);
-        entrance = new ClusterJoin(new JoiningRaftLog(), statusClient, settings);
+        clusterJoin = new ClusterJoin(new JoiningRaftLog(), statusClient, settings);
         port = PeerServer.open(
                 peer(settings.address()), settings.listen(), new TlsNodeOptions(tls), this::answer, this::admits);
     }
@@ -78,14 +78,14 @@ public final class RaftReplicatedLog implements ReplicatedLog {
         boolean begun = false;
         try {
             boolean decided = !directory.isOpen();
-            if (!decided && role.others().isEmpty() && !entrance.listensFirst()) {
+            if (!decided && role.others().isEmpty() && !clusterJoin.listensFirst()) {
                 // There are no other nodes to query or to listen for.
                 begin(role.evaluateRound(Map.of()).or(() -> role.evaluateRound(Map.of())));
                 decided = true;
             } else if (decided) {
                 begin(Optional.empty());
             }
-            entrance.start(decided ? null : role, time);
+            clusterJoin.start(decided ? null : role, time);
             begun = true;
         } finally {
             if (!begun) {
@@ -202,7 +202,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
     }
 
     private boolean admits(String caller) {
-        entrance.calledBy(caller);
+        clusterJoin.calledBy(caller);
         return service != null && guard.admits(caller);
     }
 
@@ -345,7 +345,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
                 ? Optional.empty()
                 : Optional.of(leader.getEndpoint().toString());
         LogStatus.Term latest = new LogStatus.Term(adapter.term(), leading);
-        return new LogStatus(settings.address(), latest, names(), applied(), entrance.waitsFor());
+        return new LogStatus(settings.address(), latest, names(), applied(), clusterJoin.waitsFor());
     }
 
     @Override
@@ -438,7 +438,7 @@ public final class RaftReplicatedLog implements ReplicatedLog {
             return;
         }
         adapter.close();
-        entrance.close();
+        clusterJoin.close();
         statusClient.close();
         changing.lock(); // waits until SOFAJRaft has finished starting
         try {

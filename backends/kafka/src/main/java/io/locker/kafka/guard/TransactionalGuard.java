@@ -185,7 +185,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
             records.awaitAcknowledged(time, timeout);
             hold.check();
         } catch (Exception | Error e) {
-            if (shutsOut(e)) {
+            if (isFenced(e)) {
                 throw new ClaimLostException(e);
             }
             abort(producer, e);
@@ -207,7 +207,7 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
             if (timedOut(e, took) && hold.isValid()) {
                 throw new TransactionTimeoutException(took, timeout, e);
             }
-            if (shutsOut(e)) {
+            if (isFenced(e)) {
                 throw new KafkaException(
                         "The producer was fenced during the commit, and the records may have been committed. Read the"
                                 + " topic before you send them again. lock=" + hold.name(),
@@ -220,13 +220,13 @@ public final class TransactionalGuard<K, V> implements AutoCloseable {
     /** Kafka 4 may report an invalid state for a transaction that it has aborted. */
     private boolean timedOut(Exception failure, Duration took) {
         return took.compareTo(timeout) >= 0
-                && (shutsOut(failure)
+                && (isFenced(failure)
                         || isCausedBy(failure, InvalidTxnStateException.class)
                         || failure instanceof SentRecords.NotAcknowledgedException);
     }
 
     /** Returns whether the producer was fenced, which it may report only as the cause of a later failure. */
-    private static boolean shutsOut(Throwable failure) {
+    private static boolean isFenced(Throwable failure) {
         return isCausedBy(failure, ProducerFencedException.class)
                 || isCausedBy(failure, InvalidProducerEpochException.class);
     }
