@@ -39,9 +39,12 @@ public record LockerOptions(
         Duration unrenewedLease,
         WorkerOptions workers,
         int maxClaims) {
+    private static final Duration DEFAULT_LEASE = Duration.ofSeconds(30);
+    private static final Duration DEFAULT_UNRENEWED_LEASE = Duration.ofSeconds(4);
 
     /**
-     * Creates options with the same lease for holds with and without renewal.
+     * Creates options with the default workers and the default limit of claims. The lease is set as by
+     * {@link #withLease}.
      *
      * @param lease how long holds outlive this process
      * @param requestTimeout how long one request may take
@@ -51,12 +54,12 @@ public record LockerOptions(
      */
     public LockerOptions(Duration lease, Duration requestTimeout, String holder, TimeSource time, boolean keepsLocks) {
         this(
-                lease,
+                leaseOn(time, lease),
                 requestTimeout,
                 holder,
                 time,
                 keepsLocks,
-                lease,
+                unrenewedLeaseFor(lease),
                 WorkerOptions.defaults(),
                 ClientSettings.DEFAULT_MAX_CLAIMS);
     }
@@ -115,14 +118,24 @@ public record LockerOptions(
      */
     public static LockerOptions defaults() {
         return new LockerOptions(
-                Duration.ofSeconds(30),
+                DEFAULT_LEASE,
                 Duration.ofSeconds(5),
                 host() + ":" + pid(),
                 TimeSource.system(),
                 false,
-                Duration.ofSeconds(4),
+                DEFAULT_UNRENEWED_LEASE,
                 WorkerOptions.defaults(),
                 ClientSettings.DEFAULT_MAX_CLAIMS);
+    }
+
+    /** Only its identity distinguishes a default that the caller copied from 30 seconds that the caller chose. */
+    @SuppressWarnings("ReferenceEquality")
+    private static Duration unrenewedLeaseFor(Duration lease) {
+        return lease == DEFAULT_LEASE ? DEFAULT_UNRENEWED_LEASE : lease;
+    }
+
+    private static Duration leaseOn(TimeSource time, Duration lease) {
+        return Objects.requireNonNull(time, "time").followsRealTime() ? lease : unrenewedLeaseFor(lease);
     }
 
     private static String host() {
@@ -142,13 +155,16 @@ public record LockerOptions(
     }
 
     /**
-     * Sets the lease of holds that do not set their own.
+     * Sets the lease of holds that do not set their own. A lease that was copied from {@link #defaults()} remains the
+     * default: it is four seconds for holds without renewal, and on a test clock.
      *
      * @param lease the lease, from 100 ms to ten years
      * @return a modified copy
      */
     public LockerOptions withLease(Duration lease) {
-        return new LockerOptions(lease, requestTimeout, holder, time, keepsLocks, lease, workers, maxClaims);
+        Duration unrenewed = unrenewedLeaseFor(lease);
+        return new LockerOptions(
+                leaseOn(time, lease), requestTimeout, holder, time, keepsLocks, unrenewed, workers, maxClaims);
     }
 
     /**

@@ -39,6 +39,26 @@ class DefaultLeaseTest {
         assertThat(defaults.withTime(time).withLease(ofSeconds(30)).lease()).isEqualTo(ofSeconds(30));
     }
 
+    @Test
+    void aCopiedDefaultLeaseRemainsTheDefault() throws InterruptedException {
+        LockerOptions from = LockerOptions.defaults();
+        LockerOptions copy = new LockerOptions(from.lease(), from.requestTimeout(), "test", from.time());
+
+        assertThat(copy).isEqualTo(from.withHolder("test"));
+        assertThat(remaining(copy, UNRENEWED)).isLessThanOrEqualTo(ofSeconds(4));
+        assertThat(from.withLease(ofSeconds(9)).withLease(from.lease())).isEqualTo(from);
+        assertThat(new LockerOptions(from.lease(), from.requestTimeout(), "test", new VirtualTime(), true).lease())
+                .isEqualTo(ofSeconds(4));
+    }
+
+    @Test
+    void aLeaseGivenToTheConstructorAppliesWithoutRenewal() {
+        LockerOptions chosen = new LockerOptions(ofSeconds(30), ofSeconds(5), "test", new VirtualTime());
+
+        assertThat(chosen.lease()).isEqualTo(ofSeconds(30));
+        assertThat(chosen.unrenewedLease()).isEqualTo(ofSeconds(30));
+    }
+
     private static Duration remaining(LockerOptions client, AcquireOptions options) throws InterruptedException {
         try (Locker locker = Locker.open("memory:" + UUID.randomUUID(), client);
                 Hold hold = locker.lock("job").acquire(options)) {
