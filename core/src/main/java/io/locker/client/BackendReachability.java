@@ -25,12 +25,15 @@ final class BackendReachability {
         }
     }
 
-    /** Joining a long log can take many request timeouts, so progress counts before any session is open. */
+    /**
+     * Returns whether the client has reached a backend that can recover from an outage. Joining a long log can take
+     * many request timeouts, so progress counts before any session is open.
+     */
     boolean wasReached() {
         if (!reached && router.hasBegunToJoin()) {
             reached = true;
         }
-        return reached;
+        return reached && router.recoversFromOutages();
     }
 
     /** Logs a failure that a waiter retries. All waiters of the client share one rate limit. */

@@ -112,6 +112,16 @@ public non-sealed interface StoreBackend extends Backend {
     }
 
     /**
+     * Returns whether an outage of this store can end by itself. If not, as with a store that a test has switched off,
+     * a wait without a time limit fails instead of retrying. The result never changes. No I/O.
+     *
+     * @return true unless overridden
+     */
+    default boolean recoversFromOutages() {
+        return true;
+    }
+
+    /**
      * Closes the store's connections and stops its background requests, so that a serverless database can sleep. The
      * client calls this method when it has had no session and has sent no request for a while. The next request
      * connects again. This method must not wait for the network, and does nothing unless overridden.

@@ -121,7 +121,10 @@ public final class TestLocker implements AutoCloseable {
         store.delay(notNegative(delay));
     }
 
-    /** Fails every lock request with a {@link BackendUnavailableException}. Heartbeats are not affected. */
+    /**
+     * Fails every lock request with a {@link BackendUnavailableException}. A call without a time limit throws it at
+     * once, and a call with a limit retries until that has elapsed. Heartbeats are not affected.
+     */
     public void refuseRequests() {
         store.refuse(true);
     }

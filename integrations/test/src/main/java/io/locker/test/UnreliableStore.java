@@ -70,6 +70,12 @@ final class UnreliableStore implements StoreBackend {
         return reach().names(prefix, after, limit);
     }
 
+    /** Only the test ends a refusal, and its thread may be the one that waits. */
+    @Override
+    public boolean recoversFromOutages() {
+        return false;
+    }
+
     @Override
     public StoreSessions sessions() {
         return store.sessions();

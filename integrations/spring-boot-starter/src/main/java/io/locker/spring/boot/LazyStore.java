@@ -71,6 +71,7 @@ final class LazyStore {
         return switch (call.getMethod().getName()) {
             case "capabilities" -> ASSUMED;
             case "hasGlobalRevisions" -> !ApplicationDatabase.HAS_MYSQL_DRIVER; // PostgreSQL and Redis have them
+            case "recoversFromOutages" -> true;
             case "sessions" -> sessions;
             case "toString" -> toString();
             case "close" -> {
