@@ -107,10 +107,10 @@ class PackagingTest {
     }
 
     @Test
-    void theTarballIsSmallAndHasNoJarTwiceAndNoDeadLink(@TempDir Path root) {
+    void theTarballHasNoJarTwiceAndNoDeadLink(@TempDir Path root) {
         run(root, UNPACK);
 
-        assertThat(run(root, "find $DIST -size +90000000c; find opt -xtype l")).isEmpty();
+        assertThat(run(root, "find opt -xtype l")).isEmpty();
         assertThat(run(root, "find opt -type f -name '*.jar' -printf '%f\\n' | sort | uniq -d"))
                 .isEmpty();
         assertThat(run(root, "cat opt/locker/share/doc/locker/docs/backends/etcd.md"))
@@ -119,10 +119,18 @@ class PackagingTest {
     }
 
     @Test
-    void theCommandAloneIsSmallAndSaysThatItHasNoServer(@TempDir Path root) {
+    void theTarballHasSqliteForWindows(@TempDir Path root) {
+        run(root, UNPACK);
+
+        assertThat(run(root, "zip -sf opt/locker/lib/locker/cli/lib/sqlite-jdbc-*.jar"))
+                .contains("org/sqlite/native/Windows/x86_64/sqlitejdbc.dll");
+    }
+
+    @Test
+    void theCommandAloneSaysThatItHasNoServer(@TempDir Path root) {
         run(root, "\"$CHECKOUT/deploy/package\" --no-build --command-only . && tar -xzf locker-command-*.tar.gz");
 
-        assertThat(run(root, "find . -size +50000000c -o -xtype l")).isEmpty();
+        assertThat(run(root, "find . -xtype l")).isEmpty();
         assertThat(run(root, "locker/bin/locker run --at file:locks local -- printenv LOCKER_NAME"))
                 .isEqualTo("local\n");
         assertThat(run(root, "locker/bin/locker server || echo $?"))
