@@ -98,6 +98,30 @@ enum Dialect {
         return fill("select token from $t where resource in (?, '" + FLOOR + "')" + sharing, table);
     }
 
+    /** Adds a resource, or locks its row without writing a new version of it; resource, token. */
+    String addOrLock(String table) {
+        return fill(
+                "insert into $t (resource, token, seen_at) values (?, ?, $s) on duplicate key update token = token",
+                table);
+    }
+
+    /** Reads the rows of a resource and of the floor, as they are committed now or from the snapshot; resource. */
+    String rows(String table, boolean committedNow) {
+        String select = "select resource, token, seen_at from $t where resource in (?, '" + FLOOR + "')";
+        return fill(committedNow ? select + sharing : select, table);
+    }
+
+    /**
+     * Sets the token of a locked row; token, token, resource. If the token stays the same, the time advances by at
+     * least a second, so that the row differs from all its earlier versions.
+     */
+    String advance(String table) {
+        return fill(
+                "update $t set seen_at = case when token = ? then greatest($s, seen_at + 1) else $s end, token = ?"
+                        + " where resource = ?",
+                table);
+    }
+
     /** Reads the token of a resource; resource. */
     String look(String table) {
         return fill("select token from $t where resource = ?", table);

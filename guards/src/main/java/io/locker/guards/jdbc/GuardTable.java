@@ -12,6 +12,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The operations on the guard's table, within the transaction of one connection.
@@ -59,6 +60,80 @@ final class GuardTable {
             }
         } else {
             admitByRaising(offer);
+        }
+    }
+
+    /** Accepts offers only if the transaction's snapshot contains the last check of each resource. */
+    void admitWithSnapshot(List<Offer> offers) throws SQLException {
+        if (dialect != Dialect.MARIADB) {
+            // These databases refuse to update or add a row that has changed since the snapshot.
+            forEach(offers, this::admitByRaising);
+            return;
+        }
+        // The comparison may start the snapshot, so it follows the wait for all earlier transactions.
+        forEach(
+                offers,
+                offer -> run(
+                        dialect.addOrLock(table),
+                        offer.resource(),
+                        offer.token().value()));
+        forEach(offers, this::admitByComparing);
+    }
+
+    private interface Step {
+        void apply(Offer offer) throws SQLException;
+    }
+
+    private void forEach(List<Offer> offers, Step step) throws SQLException {
+        for (Offer offer : offers) {
+            try {
+                step.apply(offer);
+            } catch (SQLException e) {
+                boolean snapshotConflict = dialect == Dialect.POSTGRESQL
+                        ? "40001".equals(e.getSQLState())
+                        : SqlErrors.isMariaDbSnapshotConflict(e);
+                throw snapshotConflict ? new StaleSnapshotException(offer.resource(), e) : e;
+            }
+        }
+    }
+
+    /**
+     * InnoDB applies an update to the newest version of a row, whatever the snapshot shows, and the transaction then
+     * sees its own version. So the two are compared before the row is written.
+     */
+    private void admitByComparing(Offer offer) throws SQLException {
+        long token = offer.token().value();
+        Rows committed = rows(offer.resource(), true);
+        Row row = committed.resource();
+        Row floor = committed.floor();
+        if (row == null || floor == null) {
+            throw incomplete();
+        }
+        long greatest = Math.max(row.token(), floor.token());
+        if (token < greatest) {
+            throw new StaleTokenException(offer, new FencingToken(greatest));
+        }
+        if (!row.equals(rows(offer.resource(), false).resource())) {
+            throw new StaleSnapshotException(offer.resource(), null);
+        }
+        run(dialect.advance(table), token, token, offer.resource());
+    }
+
+    private record Row(long token, long seenAt) {}
+
+    private record Rows(@Nullable Row resource, @Nullable Row floor) {}
+
+    private Rows rows(String resource, boolean committedNow) throws SQLException {
+        try (PreparedStatement query = prepare(dialect.rows(table, committedNow), resource);
+                ResultSet result = query.executeQuery()) {
+            Rows rows = new Rows(null, null);
+            while (result.next()) {
+                Row row = new Row(result.getLong(2), result.getLong(3));
+                rows = Dialect.FLOOR.equals(result.getString(1))
+                        ? new Rows(rows.resource(), row)
+                        : new Rows(row, rows.floor());
+            }
+            return rows;
         }
     }
 

@@ -7,6 +7,7 @@ import io.locker.guards.StaleTokenException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -30,7 +31,8 @@ import javax.sql.DataSource;
  *       lower token never commits after the one with the greater. The second transaction waits in its check until the
  *       first has ended.
  *   <li><b>Stable reads.</b> From the check until the end of the transaction, no other transaction changes the resource
- *       under this guard. That is why the check must come first: data read before it may already be out of date.
+ *       under this guard. That is why the check must come first: data read before it may already be out of date. Use
+ *       {@link #checkWithSnapshot} if the transaction may have read something.
  *   <li><b>A bounded table.</b> It has a row for each resource; {@link #cleanUp} removes unused rows, and an older
  *       token is still never accepted.
  * </ul>
@@ -144,12 +146,39 @@ public final class JdbcGuard {
     }
 
     void check(Connection connection, Offer offer, int timeoutSeconds) throws SQLException {
+        requireTransaction(connection, offer);
+        new GuardTable(connection, table, timeoutSeconds).admit(offer);
+    }
+
+    /**
+     * Checks tokens as {@link #check(Connection, Offer)} does, in a transaction that may already have read something.
+     * With {@code REPEATABLE READ}, such a transaction keeps reading from the snapshot of its first read. This method
+     * therefore also verifies that the snapshot contains every commit that checked one of the resources.
+     *
+     * <p>On MariaDB and MySQL, it takes four statements per resource instead of two, and starts the transaction's
+     * snapshot if there is none yet.
+     *
+     * @param connection a connection with auto-commit disabled
+     * @param offers the resources and their tokens, in the order in which to check them
+     * @throws StaleSnapshotException if the snapshot lacks such a commit; the caller must roll back, and may retry the
+     *     transaction
+     * @throws StaleTokenException if a later holder has accessed a resource; the caller must roll back
+     * @throws IllegalStateException if the connection is in auto-commit mode; nothing was changed
+     * @throws SQLException if a database error occurs; the caller must roll back, and may retry the transaction
+     */
+    public void checkWithSnapshot(Connection connection, List<Offer> offers) throws SQLException {
+        for (Offer offer : offers) {
+            requireTransaction(connection, offer);
+        }
+        new GuardTable(connection, table, 0).admitWithSnapshot(offers);
+    }
+
+    private static void requireTransaction(Connection connection, Offer offer) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new IllegalStateException(
                     "A guard must check inside the transaction that makes the change; call setAutoCommit(false) first."
                             + " resource=" + offer.resource());
         }
-        new GuardTable(connection, table, timeoutSeconds).admit(offer);
     }
 
     /**
