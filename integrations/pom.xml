@@ -22,6 +22,7 @@
     <aspectj.version>1.9.25.1</aspectj.version>
     <flyway.version>11.7.2</flyway.version>
     <hibernate.version>6.6.53.Final</hibernate.version>
+    <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
     <liquibase.version>4.31.1</liquibase.version>
     <micrometer.version>1.15.7</micrometer.version>
     <reactor.version>3.7.14</reactor.version>

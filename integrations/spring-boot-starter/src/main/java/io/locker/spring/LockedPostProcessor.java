@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -52,8 +51,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private final transient Advisor lockingPerAttempt = advisorOf(call -> invoke(call, true));
     private final transient Advisor joining;
     private final transient TransactionGuard guard;
-    private final transient AtomicBoolean guardTableCreated = new AtomicBoolean();
-    private transient volatile boolean started;
+    private final transient GuardTableCreator guardTables;
     private final transient ConfigurableListableBeanFactory beans;
     private final transient Environment environment;
     private final transient SingletonSupplier<Locker> locker;
@@ -71,6 +69,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         locker = SingletonSupplier.of(() -> beans.getBean(Locker.class));
         holds = SingletonSupplier.of(() -> beans.getBean(CurrentHolds.class));
         guard = new TransactionGuard(beans);
+        guardTables = new GuardTableCreator(beans, guard);
         joining = advisorOf(call -> BlockingCall.joinTransaction(call, guard));
         advisor = locking;
         setBeforeExistingAdvisors(true);
@@ -92,6 +91,20 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         return result;
     }
 
+    /** Refuses the annotation on a lifecycle callback. Spring calls {@code @PostConstruct} methods after this. */
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String beanName) {
+        Class<?> beanClass = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+        if (isEligible(beanClass)) {
+            BeanDefinition definition = beanName != null && beans.containsBeanDefinition(beanName)
+                    ? beans.getMergedBeanDefinition(beanName)
+                    : null;
+            forEachLockedMethod(
+                    beanClass, method -> UnproxiedCalls.refuseLifecycleCallback(method, beanClass, definition));
+        }
+        return bean;
+    }
+
     @Override
     @SuppressWarnings("ReferenceEquality") // the proxy must wrap this very bean
     public Object postProcessAfterInitialization(Object bean, String beanName) {
@@ -110,17 +123,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     /** Creates the guard's table if a method needs it. The database migrations have run by now. */
     @Override
     public void afterSingletonsInstantiated() {
-        started = true;
-        createGuardTableIfNeeded();
-    }
-
-    private void createGuardTableIfNeeded() {
-        if (started
-                && methods.values().stream()
-                        .anyMatch(method -> method.annotation().guard())
-                && !guardTableCreated.getAndSet(true)) {
-            guard.createTable();
-        }
+        guardTables.start();
     }
 
     private static void forEachLockedMethod(Class<?> beanClass, ReflectionUtils.MethodCallback action) {
@@ -138,15 +141,13 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         Object result = super.postProcessAfterInitialization(bean, beanName);
         if (result instanceof Advised proxy && proxy.indexOf(locking) >= 0) {
             Class<?> beanClass = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
-            BeanDefinition definition =
-                    beans.containsBeanDefinition(beanName) ? beans.getBeanDefinition(beanName) : null;
             forEachLockedMethod(beanClass, method -> {
-                UnproxiedCalls.refuseLifecycleCallback(method, beanClass, definition);
-                parsed(method, beanClass);
+                if (parsed(method, beanClass).annotation().guard()) {
+                    guardTables.add(method, beanClass);
+                }
             });
             moveInsideAsync(proxy);
             addInnerAdvisors(proxy);
-            createGuardTableIfNeeded();
             for (String lockerName : beans.getBeanNamesForType(Locker.class, false, false)) {
                 beans.registerDependentBean(lockerName, beanName);
             }

@@ -1,15 +1,15 @@
 package io.locker.spring;
 
 import io.locker.api.Hold;
+import io.locker.guards.Offer;
 import io.locker.guards.jdbc.JdbcGuard;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import io.locker.guards.jdbc.StaleSnapshotException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import javax.sql.DataSource;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
@@ -17,73 +17,88 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Checks fencing tokens with a {@link JdbcGuard}, on the connection of Spring's current transaction. */
+/** Checks fencing tokens and the snapshot with a {@link JdbcGuard}, on the connection of the current transaction. */
 final class TransactionGuard {
     static final boolean AVAILABLE = ClassUtils.isPresent(
             "org.springframework.jdbc.datasource.ConnectionHolder", TransactionGuard.class.getClassLoader());
 
-    private static final Logger LOG = System.getLogger(Locked.class.getName());
-
-    private final BeanFactory beans;
     private final SingletonSupplier<JdbcGuard> guard;
 
     TransactionGuard(BeanFactory beans) {
-        this.beans = beans;
         guard = SingletonSupplier.of(
                 () -> beans.getBeanProvider(JdbcGuard.class).getIfUnique(JdbcGuard::new));
     }
 
-    /** Creates the table in the primary database if the application may. If not, a migration has to. */
-    void createTable() {
-        beans.getBeanProvider(DataSource.class).ifUnique(source -> {
-            String script = "";
-            try (Connection connection = source.getConnection()) {
-                script = guard.obtain().script(connection).replace('\n', ' ').strip();
-                guard.obtain().createTable(connection);
-                if (!connection.getAutoCommit()) {
-                    connection.commit();
-                }
-            } catch (SQLException | IllegalStateException e) {
-                LOG.log(
-                        Level.INFO,
-                        "Locker did not create the guard's table, and assumes that a migration creates it. script=\""
-                                + script
-                                + "\" why=" + e);
-            }
-        });
+    void createTable(Connection connection) throws SQLException {
+        guard.obtain().createTable(connection);
+    }
+
+    /** Returns the SQL that creates the table as a field of a message, or nothing for an unsupported database. */
+    String scriptField(Connection connection) {
+        try {
+            return " script=\""
+                    + guard.obtain().script(connection).replace('\n', ' ').strip() + '"';
+        } catch (SQLException unsupported) {
+            return "";
+        }
     }
 
     void check(List<Hold> holds) {
-        Checks.run(guard.obtain(), holds);
+        new Checks(this, holds).run();
     }
 
     /** The part that needs spring-jdbc. */
-    private static final class Checks {
-        static void run(JdbcGuard guard, List<Hold> holds) {
+    private record Checks(TransactionGuard owner, List<Hold> holds) {
+        void run() {
             boolean checked = false;
-            try {
-                for (Object resource :
-                        TransactionSynchronizationManager.getResourceMap().values()) {
-                    if (resource instanceof ConnectionHolder holder
-                            && holder.getConnectionHandle() != null
-                            && !holder.getConnection().getAutoCommit()) {
-                        for (Hold hold : holds) {
-                            guard.check(holder.getConnection(), hold.name().value(), hold);
-                        }
-                        checked = true;
-                    }
+            for (Object resource :
+                    TransactionSynchronizationManager.getResourceMap().values()) {
+                if (resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
+                    checked |= checkIfInTransaction(holder.getConnection());
                 }
-            } catch (SQLException e) {
-                String task = "@Locked(guard = true) cannot check the token; if the guard's table is missing, create it"
-                        + " in a migration with the script that Locker logged at startup. why=" + e.getMessage();
-                DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, e);
-                throw translated == null ? new UncategorizedSQLException(task, null, e) : translated;
             }
             if (!checked) {
                 throw new IllegalStateException(
-                        "@Locked(guard = true) needs a JPA or JDBC transaction; add @Transactional. names="
-                                + holds.stream().map(Hold::name).toList());
+                        "@Locked(guard = true) needs a JPA or JDBC transaction; add @Transactional." + names());
             }
+        }
+
+        private boolean checkIfInTransaction(Connection connection) {
+            try {
+                if (connection.getAutoCommit()) {
+                    return false;
+                }
+                List<Offer> offers = holds.stream()
+                        .map(hold -> Offer.of(hold.name().value(), hold))
+                        .toList();
+                owner.guard.obtain().checkWithSnapshot(connection, offers);
+                return true;
+            } catch (StaleSnapshotException e) {
+                throw new OptimisticLockingFailureException(
+                        "The transaction's snapshot is older than the previous holder's commit, so the method could"
+                                + " lose an update; retry the whole transaction, put @Locked on the method that begins"
+                                + " it, or use READ COMMITTED instead of REPEATABLE READ." + names(),
+                        e);
+            } catch (SQLException e) {
+                String task = describe(e, connection) + " why=" + e.getMessage();
+                DataAccessException translated = new SQLExceptionSubclassTranslator().translate(task, null, e);
+                throw translated == null ? new UncategorizedSQLException(task, null, e) : translated;
+            }
+        }
+
+        /** A missing table or privilege has SQLSTATE class 42. SQLite and the guard itself report no state. */
+        private String describe(SQLException failure, Connection connection) {
+            String state = failure.getSQLState();
+            if (state != null && !state.matches("(42|3F).*")) {
+                return "@Locked(guard = true) cannot check the token." + names();
+            }
+            return "@Locked(guard = true) cannot use the guard's table in the transaction's database; create it in a"
+                    + " migration, and grant select, insert and update on it." + names()
+                    + owner.scriptField(connection);
+        }
+
+        private String names() {
+            return " names=" + holds.stream().map(Hold::name).toList();
         }
     }
 }

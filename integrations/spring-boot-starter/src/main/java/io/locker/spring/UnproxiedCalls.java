@@ -3,11 +3,14 @@ package io.locker.spring;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 
@@ -35,18 +38,28 @@ final class UnproxiedCalls {
         if (hasAnnotation(method, LIFECYCLE)
                 || (name.equals("afterPropertiesSet") && InitializingBean.class.isAssignableFrom(beanClass))
                 || (name.equals("destroy") && DisposableBean.class.isAssignableFrom(beanClass))
-                || (!name.isEmpty()
-                        && definition != null
-                        && (name.equals(definition.getInitMethodName())
-                                || name.equals(definition.getDestroyMethodName())))) {
+                || (!name.isEmpty() && callbacksOf(definition).contains(name))) {
             throw LockedMethod.refusal(
                     method,
                     "Spring calls a lifecycle callback without the proxy; use an @EventListener or the Locker bean.",
                     null);
         }
-        if (name.equals("close") && AutoCloseable.class.isAssignableFrom(beanClass)) {
+        if ((name.equals("close") && AutoCloseable.class.isAssignableFrom(beanClass))
+                || (name.matches("close|shutdown")
+                        && callbacksOf(definition).contains(AbstractBeanDefinition.INFER_METHOD))) {
             LOG.log(Level.WARNING, "@Locked takes no lock when Spring closes the bean at shutdown. method=" + method);
         }
+    }
+
+    /** Returns the names of the init and destroy methods that a bean definition lists. */
+    private static List<String> callbacksOf(@Nullable BeanDefinition definition) {
+        return definition instanceof AbstractBeanDefinition known
+                ? Stream.concat(
+                                Stream.ofNullable(known.getInitMethodNames()),
+                                Stream.ofNullable(known.getDestroyMethodNames()))
+                        .flatMap(Stream::of)
+                        .toList()
+                : List.of();
     }
 
     /** For a bean in a circular reference, Spring registers schedules and listeners without the proxy. */

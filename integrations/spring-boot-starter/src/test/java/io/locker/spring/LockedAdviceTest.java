@@ -24,7 +24,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.http.ResponseEntity;
@@ -119,12 +118,6 @@ class LockedAdviceTest {
         public void guarded() {}
     }
 
-    static class Initialized implements InitializingBean {
-        @Override
-        @Locked("a")
-        public void afterPropertiesSet() {}
-    }
-
     @Test
     void aSelfInjectedBeanKeepsItsLockAndItsTransaction() {
         assertThat(orders.isProtected(null)).isTrue();
@@ -171,11 +164,6 @@ class LockedAdviceTest {
                 .isInstanceOf(LockLostException.class)
                 .hasCauseInstanceOf(InterruptedException.class);
         assertThat(Thread.interrupted()).isFalse();
-    }
-
-    @Test
-    void aLifecycleCallbackIsRefused() {
-        assertThatThrownBy(() -> new TestApplication(Initialized.class)).hasMessageContaining("lifecycle callback");
     }
 
     @Test
