@@ -17,8 +17,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lettuce's client without two of the three ways in which its connections take requests. Nobody needs them here, and to
- * make them for hundreds of commands takes a good part of the time until the first answer.
+ * A Lettuce client whose connections omit the synchronous and reactive APIs. Locker uses neither, and creating them for
+ * hundreds of commands is a large part of the time until the first response.
  */
 final class AsyncOnlyLettuceClient extends RedisClient {
 

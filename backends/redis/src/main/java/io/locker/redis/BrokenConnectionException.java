@@ -2,17 +2,17 @@ package io.locker.redis;
 
 import org.jspecify.annotations.Nullable;
 
-/** A connection that cannot be used any more, and what that means for one request. */
+/** Thrown if a connection has become unusable, with the consequence for one request. */
 final class BrokenConnectionException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** How a request was hit. */
+    /** What is known about the delivery of a request. */
     enum DeliveryStatus {
-        /** It did not leave this process. */
+        /** The request did not leave this process. */
         NOT_SENT,
-        /** It may have arrived. */
+        /** The connection was lost, and the request may have arrived. */
         CUT_OFF,
-        /** It may have arrived, and no answer came in time. */
+        /** No response came in time, and the request may have arrived. */
         TIMED_OUT
     }
 

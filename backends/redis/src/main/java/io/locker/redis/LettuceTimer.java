@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets Lettuce use the timers of this process, instead of one with a thread of its own that never sleeps long. It wants
- * them while it connects.
+ * Lets Lettuce use this process's shared timer, instead of its own timer thread, which wakes up frequently. Lettuce
+ * needs timers while it connects.
  */
 final class LettuceTimer implements Timer {
     private final TimeSource time;
@@ -29,7 +29,7 @@ final class LettuceTimer implements Timer {
         return waiting;
     }
 
-    /** Lets nothing begin any more: it would be about connections that have ended. */
+    /** Prevents further tasks from running, because their connections have ended. */
     @Override
     public Set<Timeout> stop() {
         stopped = true;

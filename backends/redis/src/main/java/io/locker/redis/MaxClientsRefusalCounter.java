@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Counts the connections that servers refuse because of {@code maxclients}. Redis says so unasked and hangs up; when
- * that is quick, Lettuce reports only a closed connection.
+ * Counts the connections that servers refuse because of {@code maxclients}. Redis sends an error unprompted and closes
+ * the connection; if that happens quickly, Lettuce reports only a closed connection.
  */
 final class MaxClientsRefusalCounter implements NettyCustomizer {
     private static final byte[] REFUSAL = RedisKeys.bytes("-" + RedisErrors.TOO_MANY_CLIENTS);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One request on its way, which knows whether it may have left this process. */
+/** A request in flight, which tracks whether it may have left this process. */
 class PendingRedisRequest extends AsyncCommand<byte[], byte[], List<Object>> {
     private final CommandOutput<byte[], byte[], List<Object>> answer;
     private final AtomicReference<Fate> fate = new AtomicReference<>(Fate.QUEUED);
@@ -27,13 +27,13 @@ class PendingRedisRequest extends AsyncCommand<byte[], byte[], List<Object>> {
         this(request, new AnyReplyOutput());
     }
 
-    /** A request with an answer of another kind, such as one that is heard as a message. */
+    /** Creates a request with another kind of output, such as a reply that arrives as a pub/sub message. */
     PendingRedisRequest(RedisRequest request, CommandOutput<byte[], byte[], List<Object>> answer) {
-        super(new Command<>(request.word(), answer, request.arguments()));
+        super(new Command<>(request.command(), answer, request.arguments()));
         this.answer = answer;
     }
 
-    /** Lettuce asks for the bytes when it puts them into the buffer of the socket, and not before. */
+    /** Called by Lettuce only when it writes the request to the socket's buffer. */
     @Override
     public void encode(ByteBuf buffer) {
         if (decide(Fate.WRITTEN) == Fate.WITHHELD) {
@@ -42,7 +42,7 @@ class PendingRedisRequest extends AsyncCommand<byte[], byte[], List<Object>> {
         super.encode(buffer);
     }
 
-    /** Makes sure that nothing of it is ever sent; false if it is too late for that. */
+    /** Prevents the request from ever being sent; returns false if it is too late for that. */
     boolean withhold() {
         return decide(Fate.WITHHELD) == Fate.WITHHELD;
     }
@@ -51,14 +51,14 @@ class PendingRedisRequest extends AsyncCommand<byte[], byte[], List<Object>> {
         return fate.updateAndGet(present -> present == Fate.QUEUED ? wanted : present);
     }
 
-    /** What the server said: a byte string, a {@link String}, a {@link Long}, a list of these, or null. */
+    /** Returns the server's reply: a byte string, a {@link String}, a {@link Long}, a list of these, or null. */
     @Nullable
     Object said() {
         List<Object> all = answer.get();
         return answer instanceof AnyReplyOutput kind && !kind.isList ? (all.isEmpty() ? null : all.get(0)) : all;
     }
 
-    /** Any answer there is. Lettuce puts one that is no list into a list of one. */
+    /** An output that accepts any reply. Lettuce wraps a reply that is not a list in a single-element list. */
     private static final class AnyReplyOutput extends NestedMultiOutput<byte[], byte[]> {
         private boolean isList;
 

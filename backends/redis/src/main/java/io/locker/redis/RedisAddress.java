@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the locks are, and how to get there.
+ * A parsed {@code redis:} address.
  *
- * @param nodes the addresses given: of servers, or of Sentinels if there is a primary's name
+ * @param nodes the addresses of the servers, or of the Sentinels if a primary is named
  * @param login the credentials for the servers
  * @param primary the name by which Sentinels know the primary; null without Sentinels
  * @param sentinelLogin the credentials for the Sentinels
  * @param tls the files for TLS; null without TLS
  * @param database the number of the database
- * @param settings the rest
+ * @param settings the other parameters
  */
 record RedisAddress(
         List<HostPort> nodes,
@@ -55,8 +55,8 @@ record RedisAddress(
      * @param keyPrefix the text before the braces in all keys and channels; may be empty
      * @param prefix the text in the braces
      * @param replicas how many replicas must confirm a grant
-     * @param confirmWithin how long they have for it; null if not said
-     * @param allowEviction whether a server may throw away keys
+     * @param confirmWithin how long to wait for them; null if unspecified
+     * @param allowEviction whether a server may evict keys
      */
     record Settings(
             String keyPrefix,
@@ -96,7 +96,7 @@ record RedisAddress(
         return hash < 0 && required && text.matches("[^#]*#[^:,/]*") ? text.indexOf('#') : hash;
     }
 
-    /** A single word is a password, as with {@code redis-cli}, unless the password comes from elsewhere. */
+    /** A login without a colon is a password, as with {@code redis-cli}, unless the password comes from elsewhere. */
     private static Credentials login(Credentials given, @Nullable PasswordSource password) {
         if (password != null) {
             return new Credentials(given.user(), null, password);

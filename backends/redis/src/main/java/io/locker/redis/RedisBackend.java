@@ -20,9 +20,9 @@ import java.util.Set;
 
 /** Locks in Redis. */
 final class RedisBackend implements StoreBackend {
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** More than a lock with its limits of claims and waiters comes to. */
+    /** More than the document of a lock with the maximum number of claims and waiters. */
     private static final int MAX_DOCUMENT = 64 << 20;
 
     private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(1);
@@ -47,18 +47,18 @@ final class RedisBackend implements StoreBackend {
         store = new RedisRecordStore(link, keys, confirmed);
         sessions = new RedisSessionStore(connections, keys, timeout, confirmed);
         sentinels = new SentinelWatch(finder, location.nodes(), time);
-        capabilities = new Capabilities(connectOrClose(confirmed), LOOK_AGAIN, MAX_DOCUMENT);
+        capabilities = new Capabilities(connectOrClose(confirmed), POLL_INTERVAL, MAX_DOCUMENT);
         if (location.primary() != null) {
             sentinels.start(connections, sessions::renewAll);
         }
     }
 
-    /** Opens the backend, and looks for what is wrong with the server, so that it is said at once. */
+    /** Opens the backend and checks the server, so that a problem is reported immediately. */
     static RedisBackend open(RedisAddress location, RedisOptions options, Duration timeout, TimeSource time) {
         return new RedisBackend(location, options, timeout, time);
     }
 
-    /** Two confirmations may follow one another within one request. */
+    /** Limits the wait for replicas to a third of the timeout, because one request may need two confirmations. */
     private static Confirmation confirmation(RedisAddress.Settings settings, Duration timeout) {
         Duration longest = timeout.dividedBy(3);
         Duration within = settings.confirmWithin();
@@ -72,7 +72,7 @@ final class RedisBackend implements StoreBackend {
         return new Confirmation(settings.replicas(), within);
     }
 
-    /** Who cannot be opened leaves no threads behind. */
+    /** Connects, or else closes the backend, so that a failed open leaves no threads behind. */
     private Set<Capability> connectOrClose(boolean confirmed) {
         boolean connected = false;
         try {

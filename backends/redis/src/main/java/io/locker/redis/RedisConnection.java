@@ -14,8 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection, for many threads at once. Once it has failed it stays so: Lettuce is told not to connect again,
- * because it would also send again what was not answered.
+ * One connection, shared by many threads. A failure is permanent: Lettuce's automatic reconnect is disabled, because it
+ * would also resend unanswered requests.
  */
 final class RedisConnection implements AutoCloseable {
     private static final long MAX_IDLE = TimeUnit.SECONDS.toNanos(30);
@@ -33,7 +33,7 @@ final class RedisConnection implements AutoCloseable {
     private volatile long lastSent;
     private volatile long lastUsed;
 
-    /** Keeps the two parts of a request together, where it has two; else null. */
+    /** Keeps ASKING and its request together; null if this connection does not send ASKING. */
     private final @Nullable ReentrantLock pairs;
 
     RedisConnection(StatefulRedisConnection<byte[], byte[]> connection, TimeSource time) {
@@ -50,8 +50,8 @@ final class RedisConnection implements AutoCloseable {
     }
 
     /**
-     * The same connection, on which the word ASKING goes before each request. A node of a cluster answers only that
-     * while it is being given the slot.
+     * Returns a view of this connection that sends ASKING before each request. A cluster node that is importing the
+     * slot serves only such requests.
      */
     RedisConnection asking() {
         return new RedisConnection(connection, time, new ReentrantLock());
@@ -114,7 +114,7 @@ final class RedisConnection implements AutoCloseable {
         }
     }
 
-    /** Pings an idle connection, so that no firewall forgets it, and closes it if it stays silent. Does not block. */
+    /** Pings an idle connection, so that no firewall drops it, and closes it if it stays silent. Does not block. */
     void keepAlive(long timeout) {
         long now = time.nanos();
         if (now - lastSent >= MAX_IDLE && !isBroken()) {
@@ -128,7 +128,7 @@ final class RedisConnection implements AutoCloseable {
     /**
      * Sends a request and waits for its answer, on the thread of the caller.
      *
-     * @throws RedisErrorReplyException what the server said against it
+     * @throws RedisErrorReplyException if the server replies with an error
      */
     @Nullable
     Object ask(RedisRequest request, long deadline) throws BrokenConnectionException, RedisErrorReplyException {
@@ -141,7 +141,7 @@ final class RedisConnection implements AutoCloseable {
     @Nullable
     Object await(PendingRedisRequest call, long deadline) throws BrokenConnectionException, RedisErrorReplyException {
         if (isBroken()) {
-            // One that comes while the connection ends may be kept by Lettuce for a next one, which there is not.
+            // Lettuce may hold back a request that races with the close, for a reconnect that never happens.
             call.completeExceptionally(new RedisException("The connection is closed."));
         }
         if (!time.await(deadline, call)) {
@@ -171,7 +171,7 @@ final class RedisConnection implements AutoCloseable {
         }
         pairs.lock();
         try {
-            // What is said to it alone is of no matter: the request is refused then.
+            // The reply to ASKING is ignored: if it fails, the request itself is refused.
             connection.dispatch(new PendingRedisRequest(new RedisRequest("ASKING")));
             connection.dispatch(call);
         } finally {
@@ -179,7 +179,7 @@ final class RedisConnection implements AutoCloseable {
         }
     }
 
-    /** The same connection, if it was made to hear what is published. */
+    /** Returns this connection as a pub/sub connection, provided that it was opened as one. */
     StatefulRedisPubSubConnection<byte[], byte[]> hearing() {
         if (connection instanceof StatefulRedisPubSubConnection<byte[], byte[]> hearing) {
             return hearing;
@@ -187,7 +187,7 @@ final class RedisConnection implements AutoCloseable {
         throw new IllegalStateException("The connection is not a pub/sub connection.");
     }
 
-    /** Closes the connection; what is under way on it fails. Does not wait for that. */
+    /** Closes the connection without waiting. Requests in flight fail. */
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {

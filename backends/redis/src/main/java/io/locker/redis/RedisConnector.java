@@ -46,9 +46,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to servers, through Lettuce, whose threads are those of one backend and end with it. */
+/** Connects to servers through Lettuce. Its threads belong to one backend, and end when that is closed. */
 final class RedisConnector implements AutoCloseable {
-    /** What the connections are called in the server's list of clients. */
+    /** The name under which the server lists the connections. */
     private static final String CLIENT_NAME = "locker";
 
     private static final long CLOSE_SECONDS = 1;
@@ -61,7 +61,7 @@ final class RedisConnector implements AutoCloseable {
     private final Duration timeout;
     private final Map<HostPort, HostRotation<InetAddress>> ipAddresses = new ConcurrentHashMap<>();
     private final TimeSource time;
-    /** One thread serves all connections; it does nothing but pass bytes on. */
+    /** One thread serves all connections, and does only I/O. */
     private final DefaultEventLoopGroupProvider loops = new DefaultEventLoopGroupProvider(1, THREADS);
 
     private final DefaultEventExecutorGroup aside = new DefaultEventExecutorGroup(1, THREADS.getThreadFactory("aside"));
@@ -108,14 +108,14 @@ final class RedisConnector implements AutoCloseable {
         client.setOptions(options);
     }
 
-    /** Nothing is sent twice, and nothing is sent late: a connection that has ended takes no requests any more. */
+    /** Returns options under which no request is sent twice or late: a closed connection rejects all requests. */
     private ClientOptions options() {
         ClientOptions.Builder options = ClientOptions.builder()
                 .autoReconnect(false)
                 .disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
-                // Every version of Redis and Valkey and every proxy speaks it.
+                // Every version of Redis and Valkey and every proxy supports RESP2.
                 .protocolVersion(ProtocolVersion.RESP2)
-                // What is no Redis is recognized by its answer to the first word.
+                // The reply to this PING reveals a server that is not Redis.
                 .pingBeforeActivateConnection(true)
                 // Each caller enforces its own deadline.
                 .timeoutOptions(TimeoutOptions.create())
@@ -182,7 +182,7 @@ final class RedisConnector implements AutoCloseable {
         return overrides.credentials(false) != null;
     }
 
-    /** Looks a host up. The order of its IP addresses is kept for as long as they stay the same. */
+    /** Resolves a host name. The order of its IP addresses is kept for as long as they stay the same. */
     private HostRotation<InetAddress> resolve(HostPort node) {
         try {
             List<InetAddress> found = List.of(InetAddress.getAllByName(node.host()));
@@ -201,7 +201,7 @@ final class RedisConnector implements AutoCloseable {
         ResolvedAddress address = new ResolvedAddress(node, number, left);
         address.setDatabase(request.database());
         address.setClientName(CLIENT_NAME);
-        // What this would tell the server is not known to all versions of it.
+        // Not all server versions know the command that reports the library's name and version.
         address.setLibraryName("");
         address.setLibraryVersion("");
         address.setSsl(tls != null);
@@ -223,7 +223,7 @@ final class RedisConnector implements AutoCloseable {
         long refusalsBefore = clientLimit.refusalsBy(address.found);
         CompletableFuture<? extends StatefulRedisConnection<byte[], byte[]>> opening = begin(address, subscribes);
         if (!time.await(deadline, opening)) {
-            // One that comes too late is of no use.
+            // Close the connection if it opens after the deadline.
             var unused = opening.thenCompose(StatefulRedisConnection::closeAsync);
             throw new BrokenConnectionException(
                     DeliveryStatus.NOT_SENT,
@@ -252,7 +252,7 @@ final class RedisConnector implements AutoCloseable {
                             .toCompletableFuture()
                     : client.connectAsync(ByteArrayCodec.INSTANCE, address).toCompletableFuture();
         } catch (IllegalStateException | RejectedExecutionException e) {
-            // Its threads have ended.
+            // Lettuce's threads have ended.
             throw new BrokenConnectionException(DeliveryStatus.NOT_SENT, e);
         }
     }
@@ -267,7 +267,7 @@ final class RedisConnector implements AutoCloseable {
         var unusedAsWell = aside.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** An address whose host is looked up already, on a thread that may wait. */
+    /** An address whose host was already resolved, on a thread that may block. */
     private static final class ResolvedAddress extends RedisURI {
         private static final long serialVersionUID = 1L;
 
@@ -279,7 +279,7 @@ final class RedisConnector implements AutoCloseable {
         }
     }
 
-    /** Tells Lettuce what was found. */
+    /** Gives Lettuce the resolved address. */
     private static final class ResolvedAddressLookup extends SocketAddressResolver {
         ResolvedAddressLookup() {
             super(DnsResolvers.UNRESOLVED);

@@ -1,10 +1,10 @@
 package io.locker.redis;
 
-/** An error that Redis gave as its answer: a word in capitals that says of which kind it is, then a sentence. */
+/** An error reply from Redis: an upper-case error code, followed by a message. */
 final class RedisErrorReplyException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** Made from what came over the wire; where in this program that was says nothing. */
+    /** Creates the exception without a stack trace, which would say nothing about the server's error. */
     RedisErrorReplyException(String said) {
         super(said, null, false, false);
     }
@@ -13,8 +13,8 @@ final class RedisErrorReplyException extends Exception {
         return String.valueOf(getMessage());
     }
 
-    /** Whether it is of one kind, told in the first place or as the only thing known. */
-    boolean is(String word) {
-        return said().startsWith(word + " ") || said().equals(word);
+    /** Returns whether the reply begins with, or consists of, the given error code. */
+    boolean is(String code) {
+        return said().startsWith(code + " ") || said().equals(code);
     }
 }

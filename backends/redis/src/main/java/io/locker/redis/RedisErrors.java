@@ -12,24 +12,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Turns what Redis and the network say into sentences that tell what is known and what to do. */
+/** Translates errors of Redis and the network into messages that say what is known and what to do. */
 final class RedisErrors {
 
     /** What a refusal means for the request. */
     enum Verdict {
-        /** Nothing was changed, and it may be otherwise in a moment. */
+        /** Nothing was changed, and a retry may soon succeed. */
         PASSING,
-        /** Nothing was changed, and the primary is somewhere else now. */
+        /** Nothing was changed, and another server is now the primary. */
         ELSEWHERE,
-        /** Nothing was changed, and somebody has to do something about it. */
+        /** Nothing was changed, and an operator must intervene. */
         REFUSED,
         /** A script may have stopped half-way. */
         UNCLEAR,
-        /** A script may have stopped half-way, and will again until somebody does something about it. */
+        /** A script may have stopped half-way, and will do so again until an operator intervenes. */
         FORBIDDEN
     }
 
-    /** What one word of refusal means, and what to tell about it. */
+    /** The meaning of one error code, and the message for it. */
     private record Meaning(Verdict verdict, String sentence) {}
 
     static final String TOO_MANY_CLIENTS = "ERR max number of clients";
@@ -47,8 +47,10 @@ final class RedisErrors {
 
     private static final Map<String, Meaning> MEANINGS = meanings();
 
-    /** Redis 6 puts the word of an error inside a script behind words of its own. */
-    private static final Pattern WORD =
+    /**
+     * Finds the error code anywhere in a reply, because Redis 6 prefixes an error inside a script with its own text.
+     */
+    private static final Pattern ERROR_CODE =
             Pattern.compile("(?:^|[ :])-?(" + String.join("|", MEANINGS.keySet()) + ")(?: |$)");
 
     private RedisErrors() {}
@@ -65,7 +67,7 @@ final class RedisErrors {
                 meanings,
                 "NOREPLICAS",
                 "Redis refuses writes because too few replicas are in sync (min-replicas-to-write).");
-        // Too many connections have no word of their own.
+        // The connection limit has no error code of its own.
         passing(meanings, TOO_MANY_CLIENTS, "Redis has no connection left for this client; raise maxclients.");
         elsewhere(meanings, "MOVED", "Locker's keys are on another cluster node, which could not be found.");
         elsewhere(meanings, "READONLY", "The Redis server is a replica, and no primary was found.");
@@ -107,25 +109,25 @@ final class RedisErrors {
                         + " address.");
     }
 
-    private static void forbidden(Map<String, Meaning> meanings, String word, String sentence) {
-        meanings.put(word, new Meaning(Verdict.FORBIDDEN, sentence));
+    private static void forbidden(Map<String, Meaning> meanings, String code, String sentence) {
+        meanings.put(code, new Meaning(Verdict.FORBIDDEN, sentence));
     }
 
-    private static void passing(Map<String, Meaning> meanings, String word, String sentence) {
-        meanings.put(word, new Meaning(Verdict.PASSING, sentence));
+    private static void passing(Map<String, Meaning> meanings, String code, String sentence) {
+        meanings.put(code, new Meaning(Verdict.PASSING, sentence));
     }
 
-    private static void elsewhere(Map<String, Meaning> meanings, String word, String sentence) {
-        meanings.put(word, new Meaning(Verdict.ELSEWHERE, sentence));
+    private static void elsewhere(Map<String, Meaning> meanings, String code, String sentence) {
+        meanings.put(code, new Meaning(Verdict.ELSEWHERE, sentence));
     }
 
-    private static void refused(Map<String, Meaning> meanings, String word, String sentence) {
-        meanings.put(word, new Meaning(Verdict.REFUSED, sentence));
+    private static void refused(Map<String, Meaning> meanings, String code, String sentence) {
+        meanings.put(code, new Meaning(Verdict.REFUSED, sentence));
     }
 
     private static Meaning meaning(String said) {
-        Matcher word = WORD.matcher(said);
-        return word.find() ? MEANINGS.getOrDefault(word.group(1), ANYTHING_ELSE) : ANYTHING_ELSE;
+        Matcher code = ERROR_CODE.matcher(said);
+        return code.find() ? MEANINGS.getOrDefault(code.group(1), ANYTHING_ELSE) : ANYTHING_ELSE;
     }
 
     static Verdict verdict(RedisErrorReplyException refusal) {
@@ -161,13 +163,13 @@ final class RedisErrors {
         };
     }
 
-    /** What to tell about a refusal: a sentence, then fields. */
+    /** Returns the message for an error reply: a sentence, followed by fields. */
     static String message(RedisErrorReplyException refusal, Object address) {
         String said = String.valueOf(refusal.getMessage());
         return meaning(said).sentence + " address=" + address + " detail=" + said;
     }
 
-    /** What the server said against something, if that is why it failed. */
+    /** Returns the server's error reply, if that caused the failure. */
     static @Nullable RedisErrorReplyException refusal(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String said = String.valueOf(cause.getMessage());
@@ -185,9 +187,9 @@ final class RedisErrors {
     }
 
     /**
-     * Tells why no connection was made, with a hint where it looks as if only one side speaks TLS.
+     * Returns the exception for a failed connect, with a hint if only one side seems to use TLS.
      *
-     * @param tls whether this side does
+     * @param tls whether this client uses TLS
      * @param wasSilent whether the server accepted the connection and sent nothing
      */
     static BackendUnavailableException notConnected(Throwable why, Object address, boolean tls, boolean wasSilent) {

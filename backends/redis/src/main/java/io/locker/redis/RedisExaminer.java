@@ -231,7 +231,7 @@ final class RedisExaminer {
         }
     }
 
-    /** Returns what went wrong; empty if the expected message came. */
+    /** Waits for a message, and returns a description of the failure; empty if the expected message came. */
     private String awaitMessage(RedisSubscription subscription, Kind expected) throws InterruptedException {
         PublishedMessage message = subscription.next(request.requestTimeout().toMillis());
         if (message != null && message.kind() == expected) {

@@ -22,17 +22,17 @@ final class RedisKeys {
         hashes = bytes(tag + "l:");
     }
 
-    /** The greatest number drawn; the one key that stays for ever. */
+    /** Returns the key of the revision counter, which is the only permanent key. */
     byte[] revision() {
         return revision;
     }
 
-    /** The names of all locks that have a document or requests. */
+    /** Returns the key of the index of all locks that have a document or requests. */
     byte[] names() {
         return names;
     }
 
-    /** The keys that each script begins with, for one lock. */
+    /** Returns the leading keys of a script call for one lock. */
     List<byte[]> of(LockName name) {
         return List.of(hash(bytes(name.value())), revision, names);
     }
@@ -44,7 +44,7 @@ final class RedisKeys {
         return key;
     }
 
-    /** The keys that each script begins with, for one that looks at no lock. */
+    /** Returns the leading keys of a script call that concerns no particular lock. */
     List<byte[]> ofNoLock() {
         return List.of(revision, revision, names);
     }
@@ -58,7 +58,7 @@ final class RedisKeys {
         return channels() + id;
     }
 
-    /** What the channels of all sessions begin with. */
+    /** Returns the common prefix of all sessions' channels. */
     String channels() {
         return tag + "w:";
     }

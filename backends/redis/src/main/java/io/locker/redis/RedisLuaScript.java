@@ -8,7 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A script that the server runs in one step. It is called by its digest, and told in full to a server that forgot it.
+ * A script that the server runs atomically. It is called by its digest, and sent in full if the server has not cached
+ * it.
  */
 final class RedisLuaScript {
     static final RedisLuaScript READ = new RedisLuaScript("common.lua", "delta.lua", "read.lua");
@@ -45,7 +46,7 @@ final class RedisLuaScript {
         }
     }
 
-    /** Begins a call by the digest; the number of keys comes next. */
+    /** Starts an EVALSHA request, to which the caller adds the number of keys next. */
     RedisRequest beginCall() {
         return new RedisRequest("EVALSHA").add(digest);
     }

@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to the primary, made anew when it is lost or the primary has become another one, and what its failures
- * mean.
+ * The connection to the primary. It reconnects when the connection is lost or the primary changes, and classifies
+ * failures.
  */
 final class RedisPrimaryConnection implements AutoCloseable {
     private static final Backoff RETRY = Backoff.ofMillis(5, 200);
@@ -36,7 +36,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
     private final ReentrantLock connecting = new ReentrantLock();
     private volatile @Nullable FoundPrimary current;
 
-    /** The node to which the slot is being moved, if somebody was sent there. */
+    /** The node that is importing the slot, once a request was redirected there. */
     private volatile @Nullable FoundPrimary receiver;
 
     /** When a denied request may next replace the connection. */
@@ -59,7 +59,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
         void timedOut(HostPort node);
     }
 
-    /** What may be done again without harm if its outcome is not known, and what may not. */
+    /** Whether a request is safe to repeat after an unknown outcome. */
     enum Repeatability {
         REPEATABLE,
         ONCE
@@ -70,7 +70,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
         T on(FoundPrimary found, long deadline) throws BrokenConnectionException, RedisErrorReplyException;
     }
 
-    /** Connects for the first time: what does not pass by itself is said at once. */
+    /** Connects for the first time, and reports a permanent failure immediately. */
     RedisServerInfo open() {
         long deadline = time.nanos() + timeout;
         while (true) {
@@ -88,11 +88,11 @@ final class RedisPrimaryConnection implements AutoCloseable {
     }
 
     /**
-     * Does something, within the request timeout. Goes on trying as long as it is certain that nothing was changed and
-     * it may soon be otherwise.
+     * Runs work within the request timeout. Retries as long as the failure is transient and has certainly changed
+     * nothing.
      *
-     * @throws BackendUnavailableException if it is certain that nothing was changed, or that it does no harm
-     * @throws OutcomeUnknownException if something may have been changed, or may be later
+     * @throws BackendUnavailableException if nothing was changed, or the work is safe to repeat
+     * @throws OutcomeUnknownException if something may have been changed, or may be changed later
      */
     <T> T run(Repeatability effect, Work<T> work) {
         return run(effect, time.nanos() + timeout, work);
@@ -147,7 +147,10 @@ final class RedisPrimaryConnection implements AutoCloseable {
         return !found.wire().isReady();
     }
 
-    /** A node of a cluster that moves the slot sends those on who ask for keys that have left; it did nothing then. */
+    /**
+     * Runs work, and follows an ASK redirect. A node that is migrating the slot sends one for moved keys, and changes
+     * nothing.
+     */
     private <T> T follow(Work<T> work, FoundPrimary found, long deadline)
             throws BrokenConnectionException, RedisErrorReplyException {
         found.wire().beginWork();
@@ -190,7 +193,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
         }
     }
 
-    /** Asks one thing that may be asked again without harm. */
+    /** Sends one request that is safe to repeat. */
     RedisReply ask(RedisRequest request) {
         return run(
                 Repeatability.REPEATABLE,

@@ -20,9 +20,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the server that may change the locks: the only one there is, the primary, or the node that has the slot. */
+/** Finds the server that may change the locks: a standalone server, the primary, or the node that has the slot. */
 final class RedisPrimaryFinder {
-    /** What a node of a cluster says of a key that it has given to the node to which it moves the slot. */
+    /** The error code with which a cluster node redirects a request for a key that it has already migrated. */
     static final String ASK = "ASK";
 
     private final HostRotation<HostPort> hosts;
@@ -49,11 +49,11 @@ final class RedisPrimaryFinder {
     /**
      * A connection to the primary.
      *
-     * @param wire the connection, which nobody else has
-     * @param server what is at its other end
-     * @param seal what asks replicas for confirmation on this connection
+     * @param wire the connection, which is not shared
+     * @param server the server's description
+     * @param replicaAck waits for replicas to confirm this connection's writes
      */
-    record FoundPrimary(RedisConnection wire, RedisServerInfo server, RedisReplicaAck seal) {}
+    record FoundPrimary(RedisConnection wire, RedisServerInfo server, RedisReplicaAck replicaAck) {}
 
     /** Returns a connection for requests. Searches once, unless a search has just failed. */
     FoundPrimary find(long deadline) {
@@ -67,7 +67,7 @@ final class RedisPrimaryFinder {
         return found;
     }
 
-    /** A connection that hears what is published. */
+    /** Opens a connection for pub/sub messages. */
     FoundPrimary findForSubscription(long deadline) {
         return find(Purpose.SUBSCRIPTION, deadline);
     }
@@ -135,7 +135,7 @@ final class RedisPrimaryFinder {
                 sentinel, new ConnectionRequest(location.sentinelLogin(), 0, Purpose.SENTINEL), deadline);
     }
 
-    /** The server that a Sentinel takes for the primary. */
+    /** Asks a Sentinel which server is the primary. */
     HostPort askSentinel(RedisConnection wire, HostPort sentinel, long deadline) {
         String primary = Objects.requireNonNull(location.primary());
         try {
@@ -225,7 +225,7 @@ final class RedisPrimaryFinder {
         }
     }
 
-    /** The node that has the slot of the keys, as this node believes. */
+    /** Returns the node that owns the slot of the keys, according to this node. */
     private HostPort owner(RedisConnection wire, HostPort node, long deadline)
             throws BrokenConnectionException, RedisErrorReplyException {
         try {
@@ -233,7 +233,7 @@ final class RedisPrimaryFinder {
             return node;
         } catch (RedisErrorReplyException refusal) {
             if (refusal.is(ASK)) {
-                // It has the slot, and has given this key away already.
+                // The node still owns the slot, but has already migrated this key.
                 return node;
             }
             if (!refusal.is("MOVED")) {
@@ -244,9 +244,9 @@ final class RedisPrimaryFinder {
     }
 
     /**
-     * A connection to the node that is being given the slot, for requests about keys that have arrived there.
+     * Opens a connection to the node that is importing the slot, for keys that have already moved there.
      *
-     * @param node the one that was named with {@link #ASK}
+     * @param node the node that the {@link #ASK} redirect named
      */
     FoundPrimary findReceiver(HostPort node, long deadline) {
         RedisConnection wire =
@@ -271,7 +271,7 @@ final class RedisPrimaryFinder {
         return new ConnectionRequest(location.login(), location.database(), purpose);
     }
 
-    /** The node in a refusal of a cluster: a word, the slot, then its address. */
+    /** Returns the target of a cluster redirect, which consists of an error code, the slot and an address. */
     static HostPort pointedTo(HostPort by, RedisErrorReplyException refusal) {
         String[] said = refusal.said().split(" ", -1);
         if (said.length != 3) {
@@ -284,9 +284,9 @@ final class RedisPrimaryFinder {
     }
 
     /**
-     * The server that another one names, which may be badly configured.
+     * Returns the address that another, possibly misconfigured, server has named.
      *
-     * @throws BackendUnavailableException if it names nothing that can be connected to
+     * @throws BackendUnavailableException if the address is invalid
      */
     static HostPort pointedTo(HostPort by, String host, String port) {
         return parse(host, port)

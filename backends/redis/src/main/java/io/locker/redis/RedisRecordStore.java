@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The records of locks, each request one script. */
+/** Reads and writes the records of locks, with one script call for each request. */
 final class RedisRecordStore {
     private static final byte[] YES = RedisKeys.bytes("1");
     private static final byte[] NO = RedisKeys.bytes("0");
@@ -174,14 +174,14 @@ final class RedisRecordStore {
         return new SwapResult(answer.applied(), resolve(swap.name(), answer.applied() ? null : known, answer.record()));
     }
 
-    /** The record that a swap has left: its document, and what was not taken of the inbox. */
+    /** Returns the record after a swap: its document, and the requests that it left in the inbox. */
     private static LockRecord written(LockRecord told, String revision, @Nullable String document) {
         return document == null
                 ? new LockRecord(0, 0, null, told.inbox(), told.now())
                 : new LockRecord(Long.parseLong(revision), told.now(), document, told.inbox(), told.now());
     }
 
-    /** The record in the fields of a hash. */
+    /** Decodes a record from the fields of a hash. */
     private static LockRecord record(long now, RedisReply hash) {
         long revision = 0;
         long writtenAt = 0;
@@ -208,7 +208,7 @@ final class RedisRecordStore {
         RedisRequest request = new RedisRequest("ZRANGEBYLEX")
                 .add(keys.names())
                 .add(goesOn ? bound('(', over) : bound('[', from))
-                // No text in UTF-8 has this byte, and it is greater than all that it has.
+                // The byte 0xff never occurs in UTF-8, and is greater than all bytes that do.
                 .add(bound('(', prefix.isEmpty() ? new byte[] {-1} : with(from, (byte) -1)))
                 .add("LIMIT")
                 .add(0)
@@ -234,12 +234,12 @@ final class RedisRecordStore {
         return longer;
     }
 
-    /** What the arguments of each script begin with. */
+    /** Returns the leading arguments that all scripts share. */
     private List<byte[]> beginning(LockName name) {
         return new ArrayList<>(List.of(RedisKeys.bytes(name.value()), confirmed ? YES : NO));
     }
 
-    /** Adds what the arguments of each script about one lock end with. */
+    /** Appends the trailing arguments that all scripts for one lock share. */
     private static List<byte[]> ending(List<byte[]> arguments, @Nullable KnownDocument known) {
         arguments.add(known == null ? NONE : RedisKeys.bytes(known.version()));
         arguments.add(known == null ? NONE : RedisKeys.bytes(known.anchor()));
@@ -251,9 +251,9 @@ final class RedisRecordStore {
         arguments.add(RedisKeys.bytes(keys.channels()));
     }
 
-    /** Nobody may rely on what too few replicas have: a failover could take it back. */
+    /** Waits for the replicas, because a failover could undo a write that too few of them have. */
     private void confirm(FoundPrimary found, long deadline, boolean changed) throws BrokenConnectionException {
-        if (confirmed && !found.seal().confirm(deadline)) {
+        if (confirmed && !found.replicaAck().confirm(deadline)) {
             throw tooFew(changed, found);
         }
     }

@@ -8,24 +8,24 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks how many replicas have what was written on one connection.
+ * Waits for replicas to acknowledge the writes of one connection.
  *
- * <p>While Redis waits for replicas it handles nothing else of that connection. So those who come meanwhile are served
- * together by the next question, which covers all that they have written before.
+ * <p>During a WAIT, Redis handles no other request of that connection. Callers that arrive meanwhile therefore share
+ * the next WAIT, which covers all their earlier writes.
  */
 final class RedisReplicaAck {
     private final RedisConnection wire;
     private final TimeSource time;
     private final Confirmation confirmation;
-    private final ReentrantLock guard = new ReentrantLock();
+    private final ReentrantLock mutex = new ReentrantLock();
     private CompletableFuture<Long> underWay = CompletableFuture.completedFuture(0L);
     private @Nullable CompletableFuture<Long> gathering;
 
     /**
-     * What is demanded.
+     * The required confirmation.
      *
-     * @param replicas how many must confirm; 0 if nobody asks
-     * @param within how long they have for it
+     * @param replicas how many replicas must confirm; 0 for none
+     * @param within how long to wait for them
      */
     record Confirmation(int replicas, Duration within) {}
 
@@ -35,19 +35,19 @@ final class RedisReplicaAck {
         this.time = time;
     }
 
-    /** Waits until enough replicas have all that this thread has written; false if they are too few in the end. */
+    /** Waits until enough replicas have all of this thread's writes; returns false if too few confirm in time. */
     boolean confirm(long deadline) throws BrokenConnectionException {
         CompletableFuture<Long> before;
         CompletableFuture<Long> mine;
         boolean asks;
-        guard.lock();
+        mutex.lock();
         try {
             before = underWay;
             asks = gathering == null;
             mine = gathering == null ? new CompletableFuture<>() : gathering;
             gathering = mine;
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         if (asks) {
             time.await(deadline, before);
@@ -60,19 +60,19 @@ final class RedisReplicaAck {
     }
 
     private void ask(CompletableFuture<Long> mine, long deadline) {
-        guard.lock();
+        mutex.lock();
         try {
             underWay = mine;
             gathering = null;
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         try {
-            RedisRequest question =
+            RedisRequest request =
                     new RedisRequest("WAIT").add(confirmation.replicas).add(confirmation.within.toMillis());
-            mine.complete((Long) wire.ask(question, deadline));
+            mine.complete((Long) wire.ask(request, deadline));
         } catch (BrokenConnectionException | RedisErrorReplyException e) {
-            // Whoever waits for this question has an answer: nobody is known to have it.
+            // Tell the callers that share this WAIT that no replica is known to have their writes.
             mine.complete(-1L);
         }
     }

@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An answer of Redis, taken apart by whoever knows its shape.
+ * A reply from Redis, with accessors for a caller that knows its structure.
  *
- * @param said what came over the wire
+ * @param said the raw reply
  */
 record RedisReply(@Nullable Object said) {
 

@@ -4,13 +4,13 @@ import io.lettuce.core.codec.ByteArrayCodec;
 import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.ProtocolKeyword;
 
-/** A request in its parts: a word that says what is wanted, and what follows it. */
+/** A request: the name of a command, and its arguments. */
 final class RedisRequest {
-    private final CommandWord word;
+    private final CommandName command;
     private final CommandArgs<byte[], byte[]> arguments = new CommandArgs<>(ByteArrayCodec.INSTANCE);
 
-    RedisRequest(String word, String... more) {
-        this.word = new CommandWord(word);
+    RedisRequest(String command, String... more) {
+        this.command = new CommandName(command);
         for (String part : more) {
             add(part);
         }
@@ -30,8 +30,8 @@ final class RedisRequest {
         return this;
     }
 
-    ProtocolKeyword word() {
-        return word;
+    ProtocolKeyword command() {
+        return command;
     }
 
     CommandArgs<byte[], byte[]> arguments() {
@@ -39,11 +39,11 @@ final class RedisRequest {
     }
 
     /**
-     * The first part.
+     * The name of a command.
      *
-     * @param text in capitals
+     * @param text the name in upper case
      */
-    private record CommandWord(String text) implements ProtocolKeyword {
+    private record CommandName(String text) implements ProtocolKeyword {
         @Override
         public byte[] getBytes() {
             return RedisKeys.bytes(text);

@@ -6,13 +6,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What one server says of itself.
+ * A server's description of itself.
  *
- * @param node where it is
- * @param facts its INFO
+ * @param node its address
+ * @param facts the fields of its INFO reply
  */
 record RedisServerInfo(HostPort node, Map<String, String> facts) {
-    /** The first version that has channels which belong to a slot. */
+    /** The first major version with sharded pub/sub channels. */
     private static final int SHARDED_CHANNELS = 7;
 
     static RedisServerInfo of(HostPort node, String info) {
@@ -43,19 +43,21 @@ record RedisServerInfo(HostPort node, Map<String, String> facts) {
         return fact("redis_mode").equals("cluster") || fact("server_mode").equals("cluster");
     }
 
-    /** Whether what is written is also written to a file that is read after a restart. */
+    /** Returns whether the server persists writes in an append-only file. */
     boolean writesLog() {
         return fact("aof_enabled").equals("1");
     }
 
-    /** Whether wake-ups go through a channel of the slot, which a cluster need not tell all its nodes. */
+    /** Returns whether wake-ups use sharded channels, which a cluster does not broadcast to all nodes. */
     boolean hasShardedChannels() {
-        // Valkey says 7.2 where programs look for a version of Redis.
+        // Valkey reports 7.2 in this field, for compatibility with Redis clients.
         String major = fact("redis_version").split("\\.", 2)[0];
         return isCluster() && major.matches("[0-9]{1,3}") && Integer.parseInt(major) >= SHARDED_CHANNELS;
     }
 
-    /** Refuses a server that may throw keys away when its memory is full: a lost session is a lock held twice. */
+    /**
+     * Refuses a server that may evict keys when its memory is full, because a lost session can give a lock two holders.
+     */
     void demandNoEviction(boolean allowed) {
         String policy = fact("maxmemory_policy");
         if (!allowed && !policy.equals("noeviction")) {

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions: each a key that lives for its time. It is made once and never again, so a session whose key is gone is
- * dead for good.
+ * Sessions as keys that expire with their lease. A key is created only once, so a session whose key is gone is
+ * permanently dead.
  */
 final class RedisSessionStore implements StoreSessions {
     private final RedisPrimaryConnection link;
@@ -42,7 +42,7 @@ final class RedisSessionStore implements StoreSessions {
     @Override
     public void open(NewSession session, WakeListener listener) {
         String wakeKey = confirmed ? null : UUID.randomUUID().toString().replace("-", "");
-        // First the listener: what is published to nobody is lost.
+        // Subscribe first, because a message without a subscriber is lost.
         wakes.listen(session.id(), wakeKey, listener);
         boolean opened = false;
         try {
@@ -64,7 +64,7 @@ final class RedisSessionStore implements StoreSessions {
             // By the first heartbeat, the server may have reached maxclients.
             RedisReply unusedPong = heartbeats.ask(new RedisRequest("PING"));
         }
-        // That the server has closed the connection meanwhile is noticed by something that may be asked twice.
+        // Send a repeatable request first, to detect a connection that the server has closed.
         RedisReply unused = link.ask(new RedisRequest("PING"));
         RedisReply said = link.run(
                 Repeatability.ONCE, (found, deadline) -> RedisLuaScript.OPEN.run(found.wire(), key, life, deadline));
@@ -95,7 +95,7 @@ final class RedisSessionStore implements StoreSessions {
         return alive;
     }
 
-    /** Renews all sessions of this client between their heartbeats. The next heartbeat tells if one is dead. */
+    /** Renews all sessions of this client between their heartbeats. The next heartbeat reports any that is dead. */
     void renewAll() {
         own.forEach((session, timeToLive) -> extend(session, timeToLive, requestTimeout));
     }
@@ -115,7 +115,7 @@ final class RedisSessionStore implements StoreSessions {
         return RedisKeys.bytes(Long.toString(number));
     }
 
-    /** How long a session that somebody else opened lives after a heartbeat; null if it is dead. */
+    /** Returns the lease of a session that another client opened; null if the session is dead. */
     private @Nullable Long timeToLive(String session) {
         RedisReply said = link.ask(new RedisRequest("GET").add(keys.session(session)));
         return said.isNothing() ? null : Long.valueOf(said.text().split(" ", 2)[0]);
@@ -153,7 +153,7 @@ final class RedisSessionStore implements StoreSessions {
             try {
                 close(session);
             } catch (BackendUnavailableException e) {
-                // It ends by itself, and there is nobody left to be told.
+                // The session expires by itself, and the client is closed, so there is no caller to notify.
                 return;
             }
         }

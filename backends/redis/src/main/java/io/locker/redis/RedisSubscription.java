@@ -11,12 +11,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One connection that hears what is published. What comes is kept in its order until somebody takes it; Lettuce's
- * thread does nothing but put it there.
- */
+/** One pub/sub connection. Lettuce's thread only queues the messages, in order, until a consumer takes them. */
 final class RedisSubscription implements AutoCloseable {
-    /** Who takes so slowly that more than this is waiting has the connection ended, and then learns of a gap. */
+    /** If a slow consumer lets more messages than this accumulate, the connection is closed and a gap is reported. */
     private static final int MOST_WAITING = 100_000;
 
     private final RedisConnection wire;
@@ -24,7 +21,7 @@ final class RedisSubscription implements AutoCloseable {
     private final RedisPubSubAsyncCommands<byte[], byte[]> commands;
     private final BlockingQueue<PublishedMessage> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
 
-    /** What may come. */
+    /** The kinds of message. */
     enum Kind {
         MESSAGE,
         SUBSCRIBED,
@@ -34,11 +31,11 @@ final class RedisSubscription implements AutoCloseable {
     }
 
     /**
-     * Something that came.
+     * A received message.
      *
-     * @param kind what it is
-     * @param channel the channel it is about
-     * @param text a message, or what the server said against something
+     * @param kind its kind
+     * @param channel its channel
+     * @param text its payload, or the server's error message
      */
     record PublishedMessage(Kind kind, String channel, String text) {}
 
@@ -76,9 +73,9 @@ final class RedisSubscription implements AutoCloseable {
     }
 
     /**
-     * Takes what came next.
+     * Takes the next message.
      *
-     * @return null if nothing came for so long
+     * @return null if none arrived in time
      */
     @Nullable
     PublishedMessage next(long millis) throws InterruptedException {
@@ -97,7 +94,7 @@ final class RedisSubscription implements AutoCloseable {
         wire.close();
     }
 
-    /** Ends the waiting for messages when the connection has ended. */
+    /** Ends the wait for messages when the connection closes. */
     private final class DisconnectListener implements RedisConnectionStateListener {
         @Override
         public void onRedisDisconnected(RedisChannelHandler<?, ?> connection) {
@@ -105,7 +102,7 @@ final class RedisSubscription implements AutoCloseable {
         }
     }
 
-    /** Nothing is subscribed to by a pattern. */
+    /** Queues the messages. Locker uses no pattern subscriptions. */
     private final class MessageListener extends RedisPubSubAdapter<byte[], byte[]> {
 
         private void put(Kind kind, byte[] channel, String text) {

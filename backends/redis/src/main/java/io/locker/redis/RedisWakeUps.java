@@ -22,16 +22,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hears wake-ups: a connection of its own, and a thread that reads it, for as long as there are sessions.
+ * Receives wake-ups on a dedicated connection and thread, for as long as there are sessions.
  *
- * <p>Each session has a channel. When the connection had to be made anew, each session is told that it may have missed
- * something.
+ * <p>Each session has a channel. After a reconnect, each session is told that it may have missed wake-ups.
  */
 final class RedisWakeUps implements AutoCloseable {
-    /** After so long without a word the server is asked whether it is still there. */
+    /** After this much silence, the client checks that the server still responds. */
     private static final int SILENCE_MILLIS = 5_000;
 
-    /** A session that there is not. Subscribing to its channel is answered like any other, and harms nobody. */
+    /** A session that does not exist. Subscribing to its channel serves as a harmless ping. */
     private static final String NOBODY = "";
 
     private static final Backoff RECONNECT = Backoff.ofMillis(10, 500);
@@ -47,13 +46,13 @@ final class RedisWakeUps implements AutoCloseable {
     /** Ends the pause between two connections, for a new session or for the close. */
     private final Semaphore hurry = new Semaphore(0);
 
-    /** Guards what is below it, and keeps the order of subscriptions. */
+    /** Guards the following fields, and keeps subscriptions in order. */
     private final ReentrantLock mutex = new ReentrantLock();
 
     private @Nullable Thread thread;
     private @Nullable RedisSubscription current;
 
-    /** One who listens. */
+    /** The subscription of one session. */
     private static final class WakeUpSubscriber {
         private final @Nullable String key;
         private final WakeListener listener;
@@ -64,7 +63,7 @@ final class RedisWakeUps implements AutoCloseable {
             this.listener = listener;
         }
 
-        /** Whether there is more to come. */
+        /** Handles a message, and returns whether the connection is still usable. */
         private boolean take(PublishedMessage message, RedisSubscription from) {
             // The server of a discarded connection may have been replaced.
             String trusted = from.isBroken() ? null : key;
@@ -73,7 +72,7 @@ final class RedisWakeUps implements AutoCloseable {
                     call(() -> WakeUpMessage.parse(message.text(), trusted, Base16::digest)
                             .deliverTo(listener));
                 case SUBSCRIBED -> subscribed();
-                // Not ours: the slot has moved, and its channels with it.
+                // The server has unsubscribed this client, because the slot and its channels have moved.
                 default -> {
                     return false;
                 }
@@ -81,14 +80,14 @@ final class RedisWakeUps implements AutoCloseable {
             return true;
         }
 
-        /** Who was subscribed before may have missed something since. */
+        /** A session that was subscribed before may have missed wake-ups in between. */
         private void subscribed() {
             if (!open.complete(true)) {
                 call(listener::gap);
             }
         }
 
-        /** A listener that throws breaks its promise, and must not deprive the others of what comes next. */
+        /** Calls a listener. One that throws violates its contract, but must not stop the delivery to others. */
         private static void call(Runnable listener) {
             try {
                 listener.run();
@@ -180,7 +179,7 @@ final class RedisWakeUps implements AutoCloseable {
             try (RedisSubscription hearing =
                     new RedisSubscription(finder.findForSubscription(time.nanos() + timeout))) {
                 begin(hearing);
-                hear(hearing);
+                deliverMessages(hearing);
                 failures = 0;
             } catch (BackendUnavailableException e) {
                 failures++;
@@ -195,13 +194,13 @@ final class RedisWakeUps implements AutoCloseable {
                 System.getLogger(RedisWakeUps.class.getName())
                         .log(Level.WARNING, "The connection for wake-ups failed with an unexpected error.", e);
             } catch (InterruptedException e) {
-                // Nobody has this thread to interrupt.
+                // No other code has a reference to this thread, so it is never interrupted.
             }
             end(backoff.delay(failures + 1));
         }
     }
 
-    /** Whether the thread is to end, which it then does: there is nobody left to listen for. */
+    /** Returns whether the thread must end because no session is left; if so, the caller ends it. */
     private boolean isOver() {
         mutex.lock();
         try {
@@ -236,12 +235,12 @@ final class RedisWakeUps implements AutoCloseable {
             boolean unused = hurry.tryAcquire(pause, TimeUnit.NANOSECONDS);
             hurry.drainPermits();
         } catch (InterruptedException e) {
-            // Nobody has this thread to interrupt.
+            // No other code has a reference to this thread, so it is never interrupted.
         }
     }
 
-    /** Returns when the connection is of no use any more, or nobody listens. */
-    private void hear(RedisSubscription hearing) throws InterruptedException {
+    /** Delivers messages until the connection becomes unusable, or no session is left. */
+    private void deliverMessages(RedisSubscription hearing) throws InterruptedException {
         boolean asked = false;
         while (true) {
             PublishedMessage message = hearing.next(SILENCE_MILLIS);
@@ -259,7 +258,7 @@ final class RedisWakeUps implements AutoCloseable {
         }
     }
 
-    /** Whether there is more to come. */
+    /** Handles a message, and returns whether the connection is still usable. */
     private boolean take(PublishedMessage message, RedisSubscription from) {
         switch (message.kind()) {
             case REFUSED ->

@@ -65,8 +65,9 @@ final class SentinelWatch implements AutoCloseable {
     }
 
     /**
-     * The primary that a Sentinel names instead, unless any Sentinel still names this one. So a Sentinel with old news
-     * never leads a client back. The one that confirms the primary is asked first next time.
+     * Returns the new primary that a Sentinel names, unless any Sentinel still names the current one. A Sentinel with
+     * outdated information therefore never leads a client back. The Sentinel that confirms the primary is asked first
+     * next time.
      */
     private Optional<HostPort> successor(HostPort primary) {
         Optional<HostPort> successor = Optional.empty();
@@ -79,7 +80,7 @@ final class SentinelWatch implements AutoCloseable {
                 }
                 successor = Optional.of(named);
             } catch (BackendUnavailableException e) {
-                // Locks go on working without Sentinels.
+                // Locks keep working without Sentinels.
             }
         }
         return successor;

@@ -9,15 +9,18 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Counts the connections that servers have accepted and on which they have not sent a byte. Redis behaves so when only
- * one side speaks TLS, and Lettuce reports only a timeout or a closed connection.
+ * Counts the connections that servers have accepted and on which they have not sent a byte. Redis behaves like this
+ * when only one side speaks TLS, and Lettuce reports only a timeout or a closed connection.
  */
 final class SilentConnectionCounter {
     private final Map<SocketAddress, Long> silent = new ConcurrentHashMap<>();
 
     private final Set<SocketAddress> answering = ConcurrentHashMap.newKeySet();
 
-    /** A server that has ever answered counts none: it speaks as this client does, and is only frozen or down. */
+    /**
+     * Returns the count for a server; 0 if it has ever responded, since it then uses the same protocol and is only
+     * frozen or down.
+     */
     long silentAt(SocketAddress server) {
         return answering.contains(server) ? 0 : silent.getOrDefault(server, 0L);
     }

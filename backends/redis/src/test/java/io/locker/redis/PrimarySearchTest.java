@@ -50,7 +50,7 @@ final class PrimarySearchTest {
     }
 
     @Test
-    void aSlowPrimaryIsVisitedOnceAndAwaitedWhileTheOtherNodesAreAsked() {
+    void aSlowPrimaryIsVisitedOnceAndAwaitedWhileOthersAreAsked() {
         List<Candidate> six = IntStream.rangeClosed(1, 6)
                 .mapToObj(number -> candidate(number, Role.SERVER))
                 .toList();
@@ -67,7 +67,7 @@ final class PrimarySearchTest {
     }
 
     @Test
-    void aSentinelsAnswerOverrulesTheLastPrimaryAndTheErrorsOfOtherSentinels() {
+    void aSentinelOverrulesTheLastPrimaryAndOtherSentinelsErrors() {
         List<Candidate> candidates =
                 List.of(candidate(1, Role.SENTINEL), candidate(2, Role.SENTINEL), candidate(3, Role.REMEMBERED));
 

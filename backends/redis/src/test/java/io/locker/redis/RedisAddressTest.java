@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Addresses, in the forms that users of other clients know. */
+/** Tests addresses, including the forms that other Redis clients use. */
 final class RedisAddressTest {
 
     private static RedisAddress of(String address) {
@@ -39,7 +39,7 @@ final class RedisAddressTest {
     }
 
     @Test
-    void passwordFilesMakeASingleWordTheUser(@TempDir Path folder) throws IOException {
+    void withAPasswordFileALoginWithoutAColonIsTheUser(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("server"), "one\n");
         Path other = Files.writeString(folder.resolve("sentinel"), "two\n");
         RedisAddress address =
@@ -83,7 +83,7 @@ final class RedisAddressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"redis://secret@localhost", "redis://:secret@localhost", "valkey://secret@localhost"})
-    void onePartBeforeTheHostIsThePassword(String address) {
+    void aLoginWithoutAColonIsThePassword(String address) {
         assertThat(of(address).login().user()).isEmpty();
         assertThat(of(address).login().password()).isEqualTo("secret");
     }
@@ -120,7 +120,7 @@ final class RedisAddressTest {
     }
 
     @Test
-    void aPrimaryIsNamedBehindTheHash() {
+    void theFragmentNamesThePrimary() {
         assertThat(of("redis-sentinel://one,two/0#my%20master").primary()).isEqualTo("my master");
         assertThat(of("redis-sentinel://one#main@east").primary()).isEqualTo("main@east");
         assertThat(of("redis-sentinel://one#mymaster").primary()).isEqualTo("mymaster");
@@ -155,7 +155,7 @@ final class RedisAddressTest {
                 "redis://one#mymaster|redis-sentinel",
                 "redis-sentinel://one/0|must name the monitored primary"
             })
-    void whatMakesNoSenseIsRefusedWithAHint(String address, String hint) {
+    void anInvalidAddressIsRefusedWithAHint(String address, String hint) {
         assertThatThrownBy(() -> of(address))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(hint);
@@ -172,7 +172,7 @@ final class RedisAddressTest {
                 "redis://geheim@one?a=1&a=2",
                 "redis://one?sentinelPassword=geheim&sentinelPassword=geheim"
             })
-    void aPasswordIsInNoMessage(String address) {
+    void aPasswordAppearsInNoMessage(String address) {
         assertThatThrownBy(() -> of(address))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()

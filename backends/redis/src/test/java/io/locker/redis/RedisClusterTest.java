@@ -43,7 +43,7 @@ final class RedisClusterTest {
     void startCluster() {
         try (RedisConsole console =
                 RedisConsole.of(TestServers.shared(RedisLaunchConfig.PLAIN).url())) {
-            // Older ones cannot be given a port for the talk between nodes.
+            // Older versions cannot be given a port for the cluster bus.
             console.assumeVersion(7);
         }
         for (int i = 0; i < 3; i++) {
@@ -81,9 +81,9 @@ final class RedisClusterTest {
         return self.replaceFirst(".*@(\\d+).*", "$1");
     }
 
-    private RedisReply ask(int node, String... words) {
+    private RedisReply ask(int node, String... args) {
         try (RedisConsole console = RedisConsole.of(nodes.get(node).port())) {
-            return console.ask(words);
+            return console.ask(args);
         }
     }
 
@@ -116,7 +116,7 @@ final class RedisClusterTest {
     }
 
     @Test
-    void anotherPrefixIsElsewhere() {
+    void differentPrefixesAreSpreadOverTheNodes() {
         Set<Integer> places = new HashSet<>();
         for (int i = 0; i < 20; i++) {
             String key = "{store" + i + "}:revision";
@@ -129,20 +129,20 @@ final class RedisClusterTest {
     }
 
     @Test
-    void wakeUpsAreHeard() {
+    void wakeUpsAreDelivered() {
         try (StoreBackend waiter = RedisTestStore.open(uri());
                 StoreBackend other = RedisTestStore.open(uri())) {
             WakeRecorder recorder = new WakeRecorder();
             waiter.sessions().open(new NewSession("me", LONG, "me"), recorder);
             other.post(NAME, List.of("claim"), Set.of("me"));
             Await.until("the wake-up", () -> recorder.heard(NAME));
-            // In a channel of the slot, of which the other nodes hear nothing.
+            // The channel is sharded, so the other nodes do not receive its messages.
             assertThat(ask(owner(), "PUBSUB", "SHARDCHANNELS").list()).hasSize(1);
         }
     }
 
     @Test
-    void whoWaitsIsGranted() throws Exception {
+    void aWaiterGetsTheLock() throws Exception {
         try (RedisLoad load = new RedisLoad(uri(), RedisLoad.LONG_LEASE)) {
             load.awaitGrants(2 * SOME_GRANTS);
             RedisLoad.Report report = load.end();
@@ -174,7 +174,7 @@ final class RedisClusterTest {
         }
     }
 
-    /** As a resharding does that came to its end too early. */
+    /** This is the state that an aborted resharding leaves. */
     @Test
     void holdsOutliveASlotThatStaysHalfMoved() throws Exception {
         int from = owner();
@@ -248,7 +248,7 @@ final class RedisClusterTest {
     }
 
     @Test
-    void aNodeThatIsDownIsPassedOver() {
+    void aNodeThatIsDownIsSkipped() {
         int down = (owner() + 1) % 3;
         nodes.get(down).kill();
         List<TestServer> downFirst = new ArrayList<>(List.of(nodes.get(down)));

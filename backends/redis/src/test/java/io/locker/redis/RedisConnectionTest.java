@@ -68,7 +68,7 @@ final class RedisConnectionTest {
         return new RedisReply(wire.ask(new RedisRequest("ECHO", text), in(millis))).text();
     }
 
-    /** Asks again and again for something that nobody else asks for. */
+    /** Returns a task that repeatedly sends ECHO with values that no other thread uses. */
     private static Callable<Boolean> echoes(RedisConnection wire, int thread, int times) {
         return () -> {
             for (int i = 0; i < times; i++) {
@@ -152,7 +152,7 @@ final class RedisConnectionTest {
     }
 
     @Test
-    void aRefusalHitsOnlyItsOwnRequest() throws Exception {
+    void anErrorReplyAffectsOnlyItsOwnRequest() throws Exception {
         RedisConnection wire = wireTo(shared());
 
         assertThatThrownBy(() -> wire.ask(new RedisRequest("NOSUCHCOMMAND"), in(5_000)))
@@ -162,7 +162,7 @@ final class RedisConnectionTest {
     }
 
     @Test
-    void whoeverWaitsLongestInVainEndsTheConnectionForAll() throws Exception {
+    void oneTimeoutClosesTheConnectionForAllCallers() throws Exception {
         TestServer server = own();
         RedisConnection wire = wireTo(server);
         server.freeze();
@@ -230,7 +230,7 @@ final class RedisConnectionTest {
     }
 
     @Test
-    void aServerThatDiesEndsWhatIsUnderWay() throws Exception {
+    void requestsInFlightFailWhenTheServerDies() throws Exception {
         TestServer server = own();
         RedisConnection wire = wireTo(server);
         server.freeze();

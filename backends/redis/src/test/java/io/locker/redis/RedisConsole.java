@@ -13,11 +13,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A connection for tests to say anything to a server, as with {@code redis-cli}. */
+/** A connection with which tests can send any command to a server, as with {@code redis-cli}. */
 final class RedisConsole implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
-    /** Its threads are of no harm to anybody, and end with the tests. */
+    /** Never closed; its threads are harmless, and end with the tests. */
     private static final RedisConnector NETWORK =
             new RedisConnector(null, RedisOptions.defaults(), PATIENCE, TimeSource.system());
 
@@ -48,18 +48,18 @@ final class RedisConsole implements AutoCloseable {
         return of(new HostPort("127.0.0.1", port));
     }
 
-    RedisReply ask(String... words) {
+    RedisReply ask(String... args) {
         try {
-            return new RedisReply(wire.ask(request(words), System.nanoTime() + PATIENCE.toNanos()));
+            return new RedisReply(wire.ask(request(args), System.nanoTime() + PATIENCE.toNanos()));
         } catch (BrokenConnectionException | RedisErrorReplyException e) {
-            throw new BackendUnavailableException("The test could not ask. words=" + List.of(words) + " " + e, e);
+            throw new BackendUnavailableException("The test could not ask. words=" + List.of(args) + " " + e, e);
         }
     }
 
-    private static RedisRequest request(String... words) {
-        RedisRequest request = new RedisRequest(words[0]);
-        for (String word : List.of(words).subList(1, words.length)) {
-            request.add(word);
+    private static RedisRequest request(String... args) {
+        RedisRequest request = new RedisRequest(args[0]);
+        for (String arg : List.of(args).subList(1, args.length)) {
+            request.add(arg);
         }
         return request;
     }
@@ -75,7 +75,7 @@ final class RedisConsole implements AutoCloseable {
         return keys;
     }
 
-    /** Skips the test on a server that is older than what it is about. */
+    /** Skips the test if the server is older than the given major version. */
     void assumeVersion(int major) {
         String version = fact("server", "redis_version");
         assumeTrue(
@@ -83,7 +83,10 @@ final class RedisConsole implements AutoCloseable {
                 "This server is too old for the test. version=" + version + " needed=" + major);
     }
 
-    /** Waits until a replica has confirmed a write to this primary: one that is connected need not hear any yet. */
+    /**
+     * Waits until a replica has confirmed a write to this primary, because a connected replica may not receive writes
+     * yet.
+     */
     void awaitReplica() {
         ask("SET", "written", "once");
         ask("DEL", "written");

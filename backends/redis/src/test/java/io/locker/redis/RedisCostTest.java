@@ -45,7 +45,7 @@ final class RedisCostTest {
     @Test
     void anUncontendedLockTakesOneRequestEachWay() throws Exception {
         List<List<String>> requests = new ArrayList<>();
-        // On a clock that stands still, the client does not begin its search for dead holders.
+        // With a frozen clock, the client does not start its search for dead holders.
         try (Locker locker = Locker.open(server.url(), LONG_LEASE.withTime(new VirtualTime()));
                 RedisMonitor monitor = RedisMonitor.of(server.port())) {
             locker.lock("orders/42").acquire(within(Await.SOON)).close();
@@ -83,7 +83,7 @@ final class RedisCostTest {
 
     @Test
     void aHeartbeatIsOneRequestForHoweverManyHolds() throws Exception {
-        // Outlasts a machine that stands still for three seconds.
+        // Outlasts a three-second pause of the machine.
         LockerOptions options = LockerOptions.defaults().withLease(Duration.ofSeconds(6));
         try (Locker locker = Locker.open(server.url(), options);
                 RedisMonitor monitor = RedisMonitor.of(server.port())) {
@@ -91,7 +91,7 @@ final class RedisCostTest {
             for (int i = 0; i < 500; i++) {
                 holds.add(locker.lock("orders/" + i).acquire(within(Await.SOON)));
             }
-            // Two things come once and may spoil a count or two: the heartbeat's script, and the search for dead
+            // Two one-time events may distort a count or two: loading the heartbeat's script, and the search for dead
             // holders.
             List<String> requests = untilThreeHeartbeats(monitor);
             for (int again = 0; again < 4 && !areThreeOrFourHeartbeats(requests); again++) {
@@ -110,7 +110,7 @@ final class RedisCostTest {
     private static List<String> untilThreeHeartbeats(RedisMonitor monitor) {
         monitor.forget();
         Await.until("three heartbeats", () -> Collections.frequency(monitor.requests(), RedisMonitor.HEARTBEAT) >= 3);
-        // The connection for wake-ups proves that it lives by subscribing again, whatever is held.
+        // The wake-up connection checks that it is alive by subscribing again, regardless of any holds.
         return monitor.requests().stream()
                 .filter(request -> !request.equals("subscribe"))
                 .toList();
@@ -145,7 +145,7 @@ final class RedisCostTest {
 
     @Test
     @DetectsKnownFault({"H1", "I3", "U8"})
-    void nothingIsLeftOfManyNames(TestReporter reporter) throws Exception {
+    void manyNamesLeaveNoKeys(TestReporter reporter) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try (RedisConsole console = RedisConsole.of(server.port())) {
             try (Locker locker = Locker.open(server.url(), LONG_LEASE)) {
@@ -177,10 +177,10 @@ final class RedisCostTest {
 
     @Test
     @DetectsKnownFault("B1")
-    void tokensStayExactInNumbersOfRedis() throws Exception {
+    void tokensStayExactUpToTheLimitOfLuaNumbers() throws Exception {
         try (Locker locker = Locker.open(server.url(), LONG_LEASE);
                 RedisConsole console = RedisConsole.of(server.port())) {
-            // The last number that a store may draw, and two before it.
+            // Two below the greatest revision that a store may assign.
             console.ask("SET", "{locker}:revision", "9007199254740989");
             List<Long> tokens = new ArrayList<>();
             for (int i = 0; i < 2; i++) {
@@ -194,8 +194,8 @@ final class RedisCostTest {
     }
 
     @Test
-    void aClockInTheFarFutureIsNotBelieved() {
-        // The clock of the server cannot be set here; what it drew before counts in the same way.
+    void aClockInTheFarFutureIsNotTrusted() {
+        // The server's clock cannot be set here, but a high counter has the same effect.
         try (RedisConsole console = RedisConsole.of(server.port());
                 Locker locker = Locker.open(server.url(), LONG_LEASE)) {
             long now = System.currentTimeMillis() * 1_000;

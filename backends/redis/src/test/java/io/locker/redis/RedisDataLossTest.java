@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 
-/** Harm to the server that takes away what it knows, under load. No older token passes a guard after a newer one. */
+/** Tests faults that make the server lose data under load. A guard never accepts an older token after a newer one. */
 @Timeout(120)
 final class RedisDataLossTest {
     private static final int TIMES = 3;
@@ -51,7 +51,7 @@ final class RedisDataLossTest {
         }
     }
 
-    /** From now on the replica misses what the primary is told. */
+    /** Stops the replica from receiving the primary's writes. */
     private void cutReplication() {
         try (RedisConsole console = RedisConsole.of(replica.port())) {
             console.ask("REPLICAOF", "127.0.0.1", "1");
@@ -64,7 +64,7 @@ final class RedisDataLossTest {
         }
     }
 
-    /** Both servers, of which the client takes the one that is primary. */
+    /** Returns an address with both servers, of which the client uses the primary. */
     private String bothServers() {
         return "redis://127.0.0.1:" + primary.port() + ",127.0.0.1:" + replica.port();
     }
@@ -90,7 +90,7 @@ final class RedisDataLossTest {
 
     @Test
     @DetectsKnownFault({"A4", "A10", "U3", "U13"})
-    void theGuardRefusesWhomAFailoverForgot() throws Exception {
+    void theGuardRefusesAHolderThatAFailoverLost() throws Exception {
         startReplica();
         LockerOptions options = LockerOptions.defaults().withLease(Duration.ofSeconds(10));
         MemoryFencedResource resource = new MemoryFencedResource();
@@ -107,12 +107,11 @@ final class RedisDataLossTest {
 
             Hold present = bob.lock("orders/42").acquire(within(Await.SOON));
 
-            // Whether Alice knows already is of no matter: she hears of it when her connection for wake-ups is made
-            // anew.
+            // It does not matter whether Alice knows yet: she finds out when her wake-up connection reconnects.
             assertThat(present.token()).isGreaterThan(forgotten.token());
             assertThat(resource.access(present.token(), "bob", Kind.WRITE)).isTrue();
             assertThat(resource.access(forgotten.token(), "alice", Kind.WRITE)).isFalse();
-            // Alice sees who has it; her release does him no harm, and tells her that she came too late.
+            // Alice sees the new holder. Her release does not affect it, and reports that she had lost the lock.
             assertThat(alice.lock("orders/42").inspect().holders())
                     .singleElement()
                     .satisfies(holder -> assertThat(holder.holder()).isEqualTo("bob"));
@@ -123,7 +122,7 @@ final class RedisDataLossTest {
     }
 
     @Test
-    void aReleaseThatAFailoverForgotIsMadeAgain() throws Exception {
+    void aReleaseThatAFailoverLostIsRepeated() throws Exception {
         startReplica();
         try (Locker alice = Locker.open(bothServers());
                 Locker bob = Locker.open(bothServers())) {
@@ -131,7 +130,7 @@ final class RedisDataLossTest {
             Await.until("the replica has all", this::isReplicaInStep);
             cutReplication();
             hold.close();
-            // Alice keeps what she knows of an unused lock for a second.
+            // Alice caches the state of an unused lock for a second.
             Await.letPass(Duration.ofSeconds(2));
             primary.kill();
             promote();
@@ -180,7 +179,7 @@ final class RedisDataLossTest {
             }
             RedisLoad.Report report = load.end();
             report.print(test, worst);
-            // What was answered was in the file before, so nothing was lost.
+            // Every acknowledged write was already in the append-only file, so nothing was lost.
             load.requireNoOverlap(report);
         }
     }

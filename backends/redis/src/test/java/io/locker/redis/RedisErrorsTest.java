@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which refusals of Redis are waited for. */
+/** Tests which of Redis's errors count as transient. */
 final class RedisErrorsTest {
 
     private static boolean mayPass(String said) {
@@ -23,7 +23,7 @@ final class RedisErrorsTest {
                 "CLUSTERDOWN The cluster is down",
                 "READONLY You can't write against a read only replica."
             })
-    void whatMayPassIsWaitedFor(String said) {
+    void temporaryErrorRepliesAreTransientFailures(String said) {
         assertThat(mayPass(said)).isTrue();
     }
 
@@ -37,7 +37,7 @@ final class RedisErrorsTest {
                 "ERR unknown command 'EVALSHA', with args beginning with: 'abc' ",
                 "ERR ACL failure in script: User app has no permissions to run the 'get' command"
             })
-    void whatLastsIsNot(String said) {
+    void otherErrorRepliesArePermanentFailures(String said) {
         assertThat(mayPass(said)).isFalse();
     }
 
@@ -51,7 +51,7 @@ final class RedisErrorsTest {
     }
 
     @Test
-    void aServerThatIsAwayIsWaitedFor() {
+    void anUnreachableServerIsATransientFailure() {
         assertThat(RedisErrors.unreachable(new ConnectException("Connection refused"), "host:6379")
                         .mayPass())
                 .isTrue();

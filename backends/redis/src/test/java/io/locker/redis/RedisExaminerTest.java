@@ -27,7 +27,7 @@ final class RedisExaminerTest {
     }
 
     @Test
-    void aSoundServerHasNoFindingsAndGetsNoKey() {
+    void aHealthyServerHasNoFindingsAndGetsNoKey() {
         try (TestServer server = TestServers.own(SOUND);
                 RedisConsole console = RedisConsole.of(server.port())) {
             Examination examination = examine(server.url());
@@ -93,7 +93,7 @@ final class RedisExaminerTest {
     }
 
     @Test
-    void whatTheUserMayNotSeeIsNotChecked() {
+    void settingsThatTheUserMayNotReadAreNotChecked() {
         try (TestServer server = TestServers.own(SOUND);
                 RedisConsole console = RedisConsole.of(server.port())) {
             String address = server.url().replace("//", "//app:secret@");

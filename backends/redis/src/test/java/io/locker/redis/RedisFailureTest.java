@@ -23,10 +23,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What can go wrong with a server, what is said, and what is claimed to be known. */
+/** Tests server failures: the error messages, and what they claim about the outcome. */
 final class RedisFailureTest extends RedisFaultTestBase {
     @Test
-    void aServerThatDoesNotAnswerLeavesTheOutcomeOpen() {
+    void aServerThatDoesNotRespondLeavesTheOutcomeUnknown() {
         try (StoreBackend store = openShort()) {
             take(store);
             server().freeze();
@@ -38,7 +38,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
                             .hasMessageStartingWith("Redis did not respond in time."));
             timed(SHORT.multipliedBy(4), "a read that is given up", () -> nothingChanged(() -> store.read(NAME)));
             nothingChanged(() -> store.sessions().beat("any"));
-            // The connection was given up, and there is no new one over which anything could have been sent.
+            // The connection was abandoned, and there is no new one on which anything could have been sent.
             nothingChanged(() -> store.post(NAME, List.of("claim"), Set.of()));
             nothingChanged(() -> store.post(NAME, List.of(), Set.of("any")));
 
@@ -48,7 +48,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aConnectionCutAfterSendingLeavesTheOutcomeOpen() throws Exception {
+    void aConnectionCutAfterSendingLeavesTheOutcomeUnknown() throws Exception {
         try (StoreBackend store = open();
                 RedisConsole console = RedisConsole.of(server().url())) {
             take(store);
@@ -69,7 +69,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aConnectionCutWhileNothingIsAskedIsNotNoticed() {
+    void anIdleConnectionThatIsCutIsReplacedTransparently() {
         try (StoreBackend store = open()) {
             take(store);
             configure("CLIENT", "KILL", "TYPE", "normal", "SKIPME", "yes");
@@ -79,7 +79,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aServerThatIsBackInTimeIsNoFailure() throws Exception {
+    void aServerThatReturnsWithinTheTimeoutCausesNoFailure() throws Exception {
         useServer("--appendonly", "yes");
         try (StoreBackend store = open()) {
             take(store);
@@ -93,7 +93,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aServerThatStaysAwayIsAFailureInTime() {
+    void aServerThatStaysDownFailsTheRequestWithinTheTimeout() {
         try (StoreBackend store = openShort()) {
             take(store);
             server().kill();
@@ -106,7 +106,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aFullMemoryStopsNewLocksAndReleasesOldOnes() {
+    void aFullServerRefusesNewLocksButAllowsReleases() {
         try (StoreBackend store = open()) {
             SwapResult held = take(store);
             configure("CONFIG", "SET", "maxmemory", "1");
@@ -131,7 +131,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
             take(store);
             configure("CONFIG", "SET", "min-replicas-to-write", "1");
 
-            // What a server cut off from its replicas says of a lock may be out of date.
+            // A server that is cut off from its replicas may have an outdated state of the lock.
             refused(() -> store.read(NAME)).hasMessageContaining("min-replicas-to-write");
             refused(() -> take(store)).hasMessageContaining("NOREPLICAS");
             nothingChanged(() -> store.sessions().bury(Set.of("somebody")));
@@ -139,7 +139,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aPrimaryThatBecameAReplicaAnswersNothing() {
+    void aPrimaryThatBecameAReplicaServesNoRequests() {
         try (StoreBackend store = openShort()) {
             store.sessions().open(new NewSession("me", Duration.ofMinutes(1), "me"), new WakeRecorder());
             take(store);
@@ -155,7 +155,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
         }
     }
 
-    /** Redis lets a replica be written to, if it is set so. */
+    /** Redis can be configured to allow writes on a replica. */
     @Test
     void aPrimaryThatBecameAWritableReplicaGrantsNothing() {
         configure("CONFIG", "SET", "replica-read-only", "no");
@@ -184,7 +184,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     @Test
     void aServerThatIsBusyIsWaitedFor() {
         configure("CONFIG", "SET", "lua-time-limit", "50");
-        // A server that is busy already would not let the console in.
+        // A server that is already busy would not accept the console's connection.
         try (StoreBackend store = open();
                 RedisConsole console = RedisConsole.of(server().url())) {
             CompletableFuture<Void> busy = CompletableFuture.runAsync(
@@ -228,7 +228,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aKeyOfSomebodyElseIsRecognized() {
+    void aForeignKeyIsRecognized() {
         try (StoreBackend store = open()) {
             configure("SET", "{locker}:l:" + NAME.value(), "mine");
 
@@ -238,7 +238,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aScriptThatTheServerForgotIsToldAgain() {
+    void aScriptThatTheServerDroppedIsSentAgain() {
         try (StoreBackend store = open()) {
             take(store);
             configure("SCRIPT", "FLUSH");
@@ -254,7 +254,7 @@ final class RedisFailureTest extends RedisFaultTestBase {
     }
 
     @Test
-    void afterTheCloseNothingIsAsked() {
+    void noRequestIsSentAfterClosing() {
         StoreBackend store = open();
         take(store);
         store.close();

@@ -22,17 +22,17 @@ import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 
-/** What tests of trouble with one server have in common. */
+/** The base class for tests of faults on a single server. */
 abstract class RedisFaultTestBase {
     static final LockName NAME = new LockName("orders/42");
 
-    /** For a server that does not answer, or what is waited for in vain. */
+    /** The timeout for a request that is expected to time out. */
     static final Duration SHORT = Duration.ofMillis(1_500);
 
-    /** For a server that answers. */
+    /** The timeout for a server that responds. */
     static final Duration LONG = Duration.ofSeconds(20);
 
-    /** How long something may take that is told at once. */
+    /** The time limit for a failure that should be reported immediately. */
     static final Duration AT_ONCE = Duration.ofSeconds(5);
 
     private TestServer server = TestServers.own(RedisLaunchConfig.PLAIN);
@@ -61,9 +61,9 @@ abstract class RedisFaultTestBase {
         return RedisTestStore.open("redis://" + login + "@127.0.0.1:" + server.port(), LONG);
     }
 
-    final void configure(String... words) {
+    final void configure(String... args) {
         try (RedisConsole console = RedisConsole.of(server.url())) {
-            console.ask(words);
+            console.ask(args);
         }
     }
 
@@ -80,7 +80,7 @@ abstract class RedisFaultTestBase {
         return assertThat(failure).isInstanceOf(BackendUnavailableException.class);
     }
 
-    /** That the server refuses something, also after the short time for which that is tried again. */
+    /** Asserts that the server refuses a call, even after the brief period of retries. */
     static AbstractThrowableAssert<?, ? extends Throwable> refused(ThrowingCallable call) {
         Throwable failure = catchThrowable(call);
         if (failure instanceof LockException unanswered && !(failure.getCause() instanceof RedisErrorReplyException)) {

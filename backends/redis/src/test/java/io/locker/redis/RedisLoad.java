@@ -27,14 +27,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.TestInfo;
 
-/** Clients that take a few locks over and over and work under them, while a test harms the server. */
+/** Clients that repeatedly take a few locks and work under them, while a test injects faults into the server. */
 final class RedisLoad implements AutoCloseable {
     static final Duration LEASE = Duration.ofSeconds(2);
 
-    /** For a load that is not harmed. */
+    /** The lease for a load without faults. */
     static final Duration LONG_LEASE = Duration.ofSeconds(30);
 
-    /** By when everybody must have had a lock again after the server is well: a lease, and two seconds. */
+    /** The time within which every client must get a lock again after the server recovers: a lease plus two seconds. */
     static final Duration RECOVERY = LEASE.plusSeconds(2);
 
     private static final int CLIENTS = 3;
@@ -52,7 +52,7 @@ final class RedisLoad implements AutoCloseable {
     private volatile boolean ending;
     private volatile boolean leaseOutlived;
 
-    /** Between which moments the server lost data. */
+    /** The interval in which the server lost data. */
     private record DataLoss(long begin, long end) {}
 
     RedisLoad(String uri) {
@@ -114,7 +114,7 @@ final class RedisLoad implements AutoCloseable {
         }
     }
 
-    /** Requires that no holds overlapped and no write was refused. A worker that stood still may cause both. */
+    /** Requires that no holds overlapped and no write was refused. A worker that was paused may cause both. */
     void requireNoOverlap(Report report) {
         if (leaseOutlived && report.overlaps() + report.refused() > 0) {
             throw new Await.OutOfTime("A worker stood still past its lease.", null);
@@ -127,13 +127,13 @@ final class RedisLoad implements AutoCloseable {
         return holds.stream().mapToInt(ConcurrentLinkedQueue::size).sum();
     }
 
-    /** Waits until there have been so many more grants. */
+    /** Waits for the given number of further grants. */
     void awaitGrants(int more) {
         int before = grants();
         Await.until(more + " grants more", () -> grants() >= before + more);
     }
 
-    /** Waits until everybody has had a lock since a moment, and returns how long after it the last one had. */
+    /** Waits until every client has held a lock since the given time, and returns how long the last one took. */
     Duration awaitEverybody(Duration atMost, long since) {
         Await.until(
                 atMost,
@@ -142,7 +142,7 @@ final class RedisLoad implements AutoCloseable {
         return Duration.ofNanos(System.nanoTime() - since);
     }
 
-    /** Ends the work, and checks all that was recorded. */
+    /** Stops the clients, and checks everything that was recorded. */
     Report end() throws InterruptedException {
         ending = true;
         for (Thread thread : threads) {
@@ -167,7 +167,7 @@ final class RedisLoad implements AutoCloseable {
         return new Report(grants(), overlaps, refused, new TreeMap<>(failures));
     }
 
-    /** Does something by which the server forgets grants. */
+    /** Injects a fault that makes the server lose grants. */
     void loseData(Runnable harm) {
         long begin = System.nanoTime();
         harm.run();
@@ -175,8 +175,8 @@ final class RedisLoad implements AutoCloseable {
     }
 
     /**
-     * A thread may hear of a forgotten grant only after later holders have come and gone. So a hold that was awaited
-     * during a loss counts from when it was asked for.
+     * A thread may learn of a lost grant only after later holders have finished. A hold that was awaited during a data
+     * loss therefore counts from the time of its request.
      */
     private ObservedHold backdated(ObservedHold hold) {
         ObservedHold.Times times = hold.times();
@@ -196,18 +196,18 @@ final class RedisLoad implements AutoCloseable {
     }
 
     /**
-     * What happened.
+     * The results of a load.
      *
-     * @param grants how many holds there were
-     * @param overlaps how many of them stood at the same time as another, as their holders saw it
+     * @param grants the number of holds
+     * @param overlaps how many of them overlapped another, as seen by their holders
      * @param refused how many accesses the resource refused because of their token
-     * @param failures what the callers were told, and how often
+     * @param failures the errors that callers got, with their counts
      */
     record Report(int grants, int overlaps, int refused, Map<String, Long> failures) {
         private static final Set<String> NOT_ANSWERED = Set.of(
                 BackendUnavailableException.class.getSimpleName(), OutcomeUnknownException.class.getSimpleName());
 
-        /** Requires that every caller got a lock; that a server was too slow to answer is told as such. */
+        /** Requires that every caller got a lock. A server that responded too slowly is reported as a timeout. */
         void requireNoFailure() {
             if (!failures.isEmpty() && NOT_ANSWERED.containsAll(failures.keySet())) {
                 throw new Await.OutOfTime("Some callers had no answer. failures=" + failures, null);
@@ -215,7 +215,7 @@ final class RedisLoad implements AutoCloseable {
             assertThat(failures).isEmpty();
         }
 
-        /** Tells who reads the test's output what happened. */
+        /** Prints the results to the test's output. */
         void print(TestInfo test, Duration recovery) {
             System.out.println(test.getDisplayName() + ": everybody had a lock again after " + recovery.toMillis()
                     + " ms; " + this);

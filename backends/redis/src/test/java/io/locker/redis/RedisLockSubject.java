@@ -4,7 +4,9 @@ import io.locker.testkit.contract.StoreLockSubject;
 import java.util.List;
 import java.util.Optional;
 
-/** The redis backend at a place of the test, reachable from other processes, with every key looked at. */
+/**
+ * The Redis backend under a test's own prefix. Other processes can reach it, and every key is checked for leftovers.
+ */
 final class RedisLockSubject extends StoreLockSubject {
     private final RedisTestStore testStore;
 

@@ -10,10 +10,10 @@ import io.locker.testkit.server.TestServers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What moves between the server and clients that have seen a long queue. */
+/** Tests the traffic between the server and clients that have already seen a long queue. */
 final class RedisLongQueueTest {
     @Test
-    void neitherAnArrivalNorAHandOverNorAPollMovesTheQueue() throws InterruptedException {
+    void noArrivalHandOverOrPollTransfersTheWholeQueue() throws InterruptedException {
         try (TestServer server = TestServers.own(RedisLaunchConfig.PLAIN);
                 FaultProxy proxy = new FaultProxy(server.port())) {
             String address = server.url().replace(":" + server.port(), ":" + proxy.port());

@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Sees every request that clients send to a server, by the server's own word. */
+/** Records every request that clients send to a server, as the server's MONITOR command reports it. */
 final class RedisMonitor implements AutoCloseable {
     /** The request by which a session stays alive. */
     static final String HEARTBEAT = "heartbeat";
 
-    /** A script about one session, which is told nothing but how long that lives. */
+    /** Matches a heartbeat: a script call with one session key, and the lease as its only argument. */
     private static final String BEAT = "^[^\"]*\"EVALSHA\" \"\\w+\" \"1\" \"[^\"]*:s:[^\"]*\" \"\\d+\"$";
 
     private final Socket socket;
@@ -46,13 +46,13 @@ final class RedisMonitor implements AutoCloseable {
         return monitor;
     }
 
-    /** Forgets what was seen until now. */
+    /** Discards the requests recorded so far. */
     void forget() {
         catchUp();
         seen.clear();
     }
 
-    /** The words of the requests that clients have sent, without what scripts did. */
+    /** Returns the command names of the clients' requests, excluding commands run by scripts. */
     List<String> requests() {
         catchUp();
         return seen.stream()
@@ -62,7 +62,7 @@ final class RedisMonitor implements AutoCloseable {
                 .toList();
     }
 
-    /** The words of the commands that scripts have run. */
+    /** Returns the names of the commands that scripts have run. */
     List<String> scriptCommands() {
         catchUp();
         return seen.stream()
@@ -72,10 +72,10 @@ final class RedisMonitor implements AutoCloseable {
     }
 
     List<String> requestsWithoutHeartbeats() {
-        return requests().stream().filter(word -> !word.equals(HEARTBEAT)).toList();
+        return requests().stream().filter(command -> !command.equals(HEARTBEAT)).toList();
     }
 
-    /** Waits until it has seen something that it said itself, and with it all that came before. */
+    /** Sends a marker and waits until it is recorded, so that all earlier requests are too. */
     private void catchUp() {
         String mark = "mark-" + System.nanoTime();
         console.ask("ECHO", mark);

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What can be wrong with a server when a client comes, and what is said. */
+/** Tests the problems that a server can have when a client connects, and their error messages. */
 final class RedisOpeningTest extends RedisFaultTestBase {
     @Test
-    void aRefusedConnectionIsToldAtOnce() {
+    void aRefusedConnectionIsReportedAtOnce() {
         server().kill();
 
         timed(
@@ -29,7 +29,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aHostThatNobodyKnowsIsNamed() {
+    void anUnknownHostIsNamedInTheError() {
         nothingChanged(() -> RedisTestStore.open("redis://no-such-host.invalid", LONG))
                 .hasMessageContaining("UnknownHost")
                 .hasMessageContaining("no-such-host.invalid");
@@ -54,7 +54,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aServerThatPointsNowhereIsNamed() {
+    void aRedirectToAnInvalidAddressIsReported() {
         HostPort sentinel = new HostPort("127.0.0.1", 26_379);
 
         assertThat(RedisPrimaryFinder.pointedTo(sentinel, "::1", "6379")).isEqualTo(new HostPort("::1", 6379));
@@ -68,7 +68,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aServerThatDoesNotAnswerIsGivenUpInTime() {
+    void connectingToASilentServerTimesOut() {
         server().freeze();
 
         timed(
@@ -78,7 +78,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aMissingPasswordIsAskedFor() {
+    void aMissingPasswordIsReported() {
         useServer("--requirepass", "geheim");
 
         nothingChanged(this::open)
@@ -87,7 +87,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aWrongPasswordIsToldWithoutIt() {
+    void aWrongPasswordIsReportedAndNotPrinted() {
         useServer("--requirepass", "geheim");
 
         nothingChanged(() -> open(":falsch"))
@@ -104,7 +104,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aPasswordForAServerWithoutOneIsNoSecretEither() {
+    void aPasswordForAServerWithoutOneIsNotPrintedEither() {
         nothingChanged(() -> open(":geheim"))
                 .message()
                 .contains("Redis has no password configured;")
@@ -147,7 +147,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aServerThatLoadsItsDataIsWaitedFor() throws Exception {
+    void theClientWaitsForAServerThatIsLoadingItsData() throws Exception {
         // Each key takes a while to load, and after each 1,024 the server answers that it is not ready.
         useServer("--appendonly", "yes", "--key-load-delay", "300");
         try (RedisConsole console = RedisConsole.of(server().url())) {
@@ -163,12 +163,12 @@ final class RedisOpeningTest extends RedisFaultTestBase {
         Await.get(restart);
     }
 
-    private boolean says(String word) {
+    private boolean says(String text) {
         try (RedisConsole console = RedisConsole.of(server().url())) {
             console.ask("DBSIZE");
             return false;
         } catch (BackendUnavailableException e) {
-            return String.valueOf(e.getMessage()).contains(word);
+            return String.valueOf(e.getMessage()).contains(text);
         }
     }
 }

@@ -72,7 +72,7 @@ final class RedisReplicaAckTest {
     }
 
     @Test
-    void aConfirmedGrantIsAGrant() throws Exception {
+    void aGrantSucceedsOnceTheReplicaConfirmsIt() throws Exception {
         try (Locker locker = Locker.open(uri, holder("alice"))) {
             for (int i = 0; i < 50; i++) {
                 try (Hold hold = locker.lock(NAME.value()).acquire(within(Await.SOON))) {
@@ -105,7 +105,7 @@ final class RedisReplicaAckTest {
             primary.kill();
             promote();
 
-            // There is no replica any more that could confirm, but what there was is still known.
+            // No replica is left to confirm anything, but the earlier data is still there.
             try (StoreBackend plain = RedisTestStore.open("redis://127.0.0.1:" + replica.port())) {
                 assertThat(plain.read(NAME).document()).contains("alice");
             }
@@ -117,7 +117,7 @@ final class RedisReplicaAckTest {
 
     @Test
     @DetectsKnownFault({"A4", "U13", "E3"})
-    void nobodyHoldsWhatTooFewHaveConfirmed() throws Exception {
+    void aGrantThatTooFewReplicasConfirmGivesNoHold() throws Exception {
         try (Locker alice = Locker.open(uri, holder("alice"));
                 Locker bob = Locker.open(uri, holder("bob"))) {
             DistributedLock lock = alice.lock(NAME.value());
@@ -136,7 +136,7 @@ final class RedisReplicaAckTest {
     }
 
     @Test
-    void theStoreTellsWhatIsKnown() {
+    void anUnconfirmedWriteHasAnUnknownOutcome() {
         try (StoreBackend store = RedisTestStore.open(uri, Duration.ofSeconds(2))) {
             long revision = store.compareAndSet(new Swap(NAME, 0, "held", Taken.NOTHING, Set.of()))
                     .record()
@@ -146,14 +146,14 @@ final class RedisReplicaAckTest {
             assertThatThrownBy(() -> store.compareAndSet(new Swap(NAME, revision, "next", Taken.NOTHING, Set.of())))
                     .isInstanceOf(OutcomeUnknownException.class)
                     .hasMessageStartingWith("Too few Redis replicas acknowledged the write in time");
-            // Somebody else's write may be lost as well as one's own.
+            // Another client's unconfirmed write can be lost too.
             assertThatThrownBy(() -> store.read(NAME)).isInstanceOf(BackendUnavailableException.class);
             // On a busy machine the client gives up waiting before the server does, and cannot know more.
             assertThatThrownBy(() -> store.compareAndSet(new Swap(NAME, 1, "never", Taken.NOTHING, Set.of())))
                     .isInstanceOfAny(BackendUnavailableException.class, OutcomeUnknownException.class);
             assertThatThrownBy(() -> store.post(NAME, List.of("claim"), Set.of()))
                     .isInstanceOf(OutcomeUnknownException.class);
-            // Where there is nothing, nothing can be lost.
+            // An absent record has nothing that could be lost.
             assertThat(store.read(new LockName("other")).isEmpty()).isTrue();
 
             replica.thaw();
@@ -171,7 +171,7 @@ final class RedisReplicaAckTest {
     }
 
     @Test
-    void aFullMemoryHandsLocksOverAndReleasesThem() throws Exception {
+    void aFullServerStillHandsOverAndReleasesLocks() throws Exception {
         try (Locker alice = Locker.open(uri, holder("alice"));
                 Locker bob = Locker.open(uri, holder("bob"));
                 RedisConsole console = RedisConsole.of(primary.port())) {
@@ -207,7 +207,7 @@ final class RedisReplicaAckTest {
     }
 
     @Test
-    void manyShareOneConfirmation() throws Exception {
+    void concurrentWritesShareOneConfirmation() throws Exception {
         String patient = uri.replace("waitTimeout=300", "waitTimeout=1500");
         try (RedisLoad load = new RedisLoad(patient, RedisLoad.LONG_LEASE)) {
             load.awaitGrants(SOME_GRANTS);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Encrypted connections, and users that may do no more than they need. */
+/** Tests encrypted connections, and users with minimal permissions. */
 @Tag("ci")
 final class RedisSecurityTest {
     private static final String PASSWORD = "for-this-test";
@@ -58,7 +58,7 @@ final class RedisSecurityTest {
     }
 
     /**
-     * A server that speaks TLS alone.
+     * A server that accepts only TLS.
      *
      * @param certificate a PEM file
      * @param key a PEM file
@@ -128,7 +128,7 @@ final class RedisSecurityTest {
         }
 
         @Test
-        void aServerThatDoesNotReadEndsNothingForEver() throws Exception {
+        void aWriteToAServerThatStopsReadingTimesOut() throws Exception {
             TestServer server = start(certified("san=ip:127.0.0.1"));
             String uri = server.url() + "?ca=" + folder.resolve("server.crt");
             try (StoreBackend store = RedisTestStore.open(uri, Duration.ofSeconds(1))) {
@@ -141,7 +141,7 @@ final class RedisSecurityTest {
         }
 
         @Test
-        void aCertificateThatNobodyTrustsIsRefused() throws Exception {
+        void anUntrustedCertificateIsRefused() throws Exception {
             TestServer server = start(certified("san=ip:127.0.0.1"));
 
             assertThatThrownBy(() -> Locker.open(server.url(), RedisTestStore.LONG_LEASE))
@@ -174,7 +174,7 @@ final class RedisSecurityTest {
         }
 
         @Test
-        void anAnswerInPlainTextIsToldAsSuch() throws IOException {
+        void aPlainTextReplyToATlsHandshakeIsReportedAsSuch() throws IOException {
             try (ServerSocket plain = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 CompletableFuture<Throwable> opening = CompletableFuture.supplyAsync(
                         () -> catchThrowable(
@@ -190,7 +190,7 @@ final class RedisSecurityTest {
         }
 
         @Test
-        void aServerWithTlsAloneIsToldOf() {
+        void aPlainClientOfATlsOnlyServerGetsAHint() {
             TestServer server = start(certified("san=ip:127.0.0.1"));
 
             assertThatThrownBy(() -> RedisTestStore.open("redis://127.0.0.1:" + server.port(), Await.SOON))
@@ -208,7 +208,7 @@ final class RedisSecurityTest {
         }
 
         @Test
-        void aFileWithoutCertificatesIsNamed() {
+        void aFileWithoutCertificatesIsNamedInTheError() {
             assertThatThrownBy(() -> Locker.open("rediss://127.0.0.1:1?ca=/no/such/file.pem"))
                     .isInstanceOf(BackendUnavailableException.class);
         }
@@ -219,7 +219,7 @@ final class RedisSecurityTest {
         }
     }
 
-    /** Who lacks a permission is told at once: without that, the time of a test runs out. */
+    /** A missing permission must be reported immediately; otherwise these tests time out. */
     @Nested
     @Timeout(180)
     class Permissions {
@@ -230,17 +230,17 @@ final class RedisSecurityTest {
         }
 
         private void allow(String rules) {
-            List<String> words = new ArrayList<>(List.of("ACL", "SETUSER", "locker", "reset", "on", ">" + PASSWORD));
-            words.addAll(List.of(rules.split(" ", -1)));
+            List<String> args = new ArrayList<>(List.of("ACL", "SETUSER", "locker", "reset", "on", ">" + PASSWORD));
+            args.addAll(List.of(rules.split(" ", -1)));
             try (RedisConsole console = RedisConsole.of(server.port())) {
-                // Older ones do not know the sharded commands, and refuse to be told about them.
+                // Older versions do not know the sharded commands, and refuse ACL rules that name them.
                 console.assumeVersion(7);
-                console.ask(words.toArray(String[]::new));
+                console.ask(args.toArray(String[]::new));
             }
         }
 
         @Test
-        void whatThePageListsIsEnough() throws Exception {
+        void theDocumentedPermissionsAreEnough() throws Exception {
             allow(listed());
             try (Locker alice = Locker.open(uri(), RedisTestStore.LONG_LEASE);
                     Locker bob = Locker.open(uri(), RedisTestStore.LONG_LEASE)) {
@@ -258,7 +258,7 @@ final class RedisSecurityTest {
             }
         }
 
-        /** The rules as the page has them, without the name and the password of its example. */
+        /** Returns the documented ACL rules, without the example's user name and password. */
         private String listed() throws IOException {
             Path page = Path.of("..", "..", "docs", "backends", "redis.md");
             return Files.readString(page)
@@ -272,7 +272,7 @@ final class RedisSecurityTest {
         }
 
         @Test
-        void aKeyThatTheUserMayNotTouchIsNamed() throws Exception {
+        void aMissingKeyPermissionIsReported() throws Exception {
             allow(listed().replace("~{locker}:*", "~other:*"));
 
             assertThatThrownBy(() -> {
@@ -288,7 +288,7 @@ final class RedisSecurityTest {
         }
 
         @Test
-        void aChannelThatTheUserMayNotHearIsNamed() throws Exception {
+        void aMissingChannelPermissionIsReported() throws Exception {
             allow(listed().replace("&{locker}:w:*", "resetchannels"));
 
             assertThatThrownBy(() -> {

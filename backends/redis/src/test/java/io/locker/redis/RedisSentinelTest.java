@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.Timeout;
 
-/** A primary and a replica, and a Sentinel that says which is which. */
+/** Tests a primary and a replica that a Sentinel monitors. */
 @Timeout(180)
 final class RedisSentinelTest {
     private static final LockName NAME = new LockName("orders/42");
@@ -84,7 +84,9 @@ final class RedisSentinelTest {
         }
     }
 
-    /** The old primary stays one for ten seconds, and a session that is not renewed on the new one expires before. */
+    /**
+     * The old primary keeps its role for ten seconds, and a session that is not renewed on the new one expires sooner.
+     */
     @Test
     @Tag("ci")
     void aPlannedFailoverGivesNoSecondHolder() throws Exception {
@@ -134,7 +136,7 @@ final class RedisSentinelTest {
         }
     }
 
-    /** Asks anew each time, because a Sentinel ends the connections of a server that it promotes. */
+    /** Connects again each time, because a Sentinel closes the connections of a server that it promotes. */
     private boolean isPromoted() {
         try (RedisConsole console = RedisConsole.of(replica.port())) {
             return console.fact("replication", "role").equals("master");
@@ -144,7 +146,7 @@ final class RedisSentinelTest {
     }
 
     @Test
-    void aPrimaryThatNobodyWatchesIsNamed() {
+    void aPrimaryThatNoSentinelMonitorsIsReported() {
         assertThatThrownBy(() -> Locker.open(uri.replace("mymaster", "other")))
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageContaining("does not monitor a primary with this name")
@@ -152,7 +154,7 @@ final class RedisSentinelTest {
     }
 
     @Test
-    void aSentinelThatIsDownIsPassedOver() {
+    void aSentinelThatIsDownIsSkipped() {
         String first =
                 "redis-sentinel://127.0.0.1:" + TestServers.freePort() + ",127.0.0.1:" + sentinel.port() + "#mymaster";
         RedisTestStore.open(first).close();

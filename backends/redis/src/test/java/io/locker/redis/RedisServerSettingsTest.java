@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Settings of the server that change what a client can do or promise. */
 final class RedisServerSettingsTest {
     @Test
-    void aServerWithoutAFreeConnectionIsAskedAgain() throws Exception {
+    void theClientRetriesAServerWithoutAFreeConnection() throws Exception {
         try (TestServer server = TestServers.own(RedisLaunchConfig.PLAIN);
                 RedisConsole console = RedisConsole.of(server.port())) {
             console.ask("CONFIG", "SET", "maxclients", "1");
@@ -36,7 +36,7 @@ final class RedisServerSettingsTest {
     }
 
     @Test
-    void aServerWithoutAFreeConnectionIsNamedEachTime() {
+    void theConnectionLimitIsReportedEveryTime() {
         try (TestServer server = TestServers.own(RedisLaunchConfig.PLAIN);
                 RedisConsole console = RedisConsole.of(server.port())) {
             console.ask("CONFIG", "SET", "maxclients", "1");

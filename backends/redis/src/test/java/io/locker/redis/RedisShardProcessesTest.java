@@ -108,14 +108,14 @@ final class RedisShardProcessesTest {
         int threads = 0;
         for (int i = 0; i < processes.size(); i++) {
             for (String line : Files.readAllLines(folder.resolve("member-" + i))) {
-                String[] words = line.split(" ", -1);
-                if (words[0].equals("threads")) {
-                    threads = Math.max(threads, Integer.parseInt(words[1]));
-                } else if (words.length == 4) {
+                String[] fields = line.split(" ", -1);
+                if (fields[0].equals("threads")) {
+                    threads = Math.max(threads, Integer.parseInt(fields[1]));
+                } else if (fields.length == 4) {
                     eventsByShardAndToken
-                            .computeIfAbsent(words[1], shard -> new TreeMap<>())
-                            .computeIfAbsent(Long.valueOf(words[2]), token -> new HashMap<>())
-                            .put(words[0], Long.valueOf(words[3]));
+                            .computeIfAbsent(fields[1], shard -> new TreeMap<>())
+                            .computeIfAbsent(Long.valueOf(fields[2]), token -> new HashMap<>())
+                            .put(fields[0], Long.valueOf(fields[3]));
                 }
             }
         }

@@ -45,7 +45,7 @@ final class RedisSignedWakeUpTest {
     }
 
     @Test
-    void aLongRecordIsNot() {
+    void aLongRecordIsNotCarried() {
         swapAndWake("x".repeat(3_990));
 
         assertThat(woken.carried()).isEmpty();
@@ -73,7 +73,7 @@ final class RedisSignedWakeUpTest {
         Await.until("the wake-up", () -> woken.heard(NAME));
     }
 
-    private String key(String rest) {
-        return "{" + place.prefix() + "}:" + rest;
+    private String key(String suffix) {
+        return "{" + place.prefix() + "}:" + suffix;
     }
 }

@@ -5,7 +5,7 @@ import io.locker.testkit.Await;
 import io.locker.testkit.StoreSubject;
 import java.time.Duration;
 
-/** A store in Redis. Its time is the server's, so time passes by waiting. */
+/** A store in Redis. It uses the server's clock, so a test must wait for time to pass. */
 final class RedisStoreSubject implements StoreSubject {
     private final RedisTestStore testStore;
 

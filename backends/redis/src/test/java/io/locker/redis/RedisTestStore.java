@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A prefix of its own on a server: what one test has of it. */
+/** One test's own key prefix on a server. */
 final class RedisTestStore {
     /** For clients whose lease must not end by accident. */
     static final LockerOptions LONG_LEASE =
@@ -32,7 +32,7 @@ final class RedisTestStore {
         this.server = server;
     }
 
-    /** A place on the server that all tests share. */
+    /** Returns a new prefix on the server that all tests share. */
     static RedisTestStore shared() {
         return new RedisTestStore(TestServers.shared(RedisLaunchConfig.PLAIN));
     }
@@ -63,12 +63,12 @@ final class RedisTestStore {
                 new RedisBackendProvider().open(new OpenRequest(BackendUri.parse(uri), timeout, TimeSource.system()));
     }
 
-    /** A connection to look into the server with. */
+    /** Returns a connection for inspecting the server. */
     RedisConsole console() {
         return RedisConsole.of(server.url());
     }
 
-    /** What the server keeps of this place. */
+    /** Returns all keys with this prefix. */
     List<String> keys() {
         try (RedisConsole console = console()) {
             return console.keys("{" + prefix + "}:*");
@@ -76,8 +76,8 @@ final class RedisTestStore {
     }
 
     /**
-     * What the server keeps of locks and sessions: not the counter, which stays for ever, and of the index only what is
-     * in it without a lock.
+     * Returns the remaining keys of locks and sessions, and index entries without a lock. The permanent counter is
+     * excluded.
      */
     List<String> leftovers() {
         try (RedisConsole console = console()) {

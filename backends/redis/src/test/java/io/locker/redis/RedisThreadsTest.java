@@ -40,7 +40,7 @@ final class RedisThreadsTest {
     }
 
     @Test
-    void aBackendHasFewDaemonsThatEndWithIt() {
+    void aBackendUsesFewDaemonThreadsAndEndsThemWhenClosed() {
         try (StoreBackend store = testStore.open()) {
             store.sessions().open(new NewSession("me", LONG, "me"), new Woken());
             store.post(NAME, List.of("claim"), Set.of());
@@ -51,7 +51,7 @@ final class RedisThreadsTest {
     }
 
     @Test
-    void aBackendThatCannotBeOpenedLeavesNoneBehind() {
+    void aBackendThatFailsToOpenLeavesNoThreads() {
         assertThatThrownBy(() -> RedisTestStore.open("redis://127.0.0.1:" + TestServers.freePort()))
                 .isInstanceOf(BackendUnavailableException.class);
 
@@ -59,14 +59,14 @@ final class RedisThreadsTest {
     }
 
     @Test
-    void whoIsWokenHoldsUpNobody() throws Exception {
+    void aBlockedWakeUpListenerDoesNotDelayRequests() throws Exception {
         try (StoreBackend store = testStore.open()) {
             Woken woken = new Woken();
             store.sessions().open(new NewSession("me", LONG, "me"), woken);
             store.post(NAME, List.of("claim"), Set.of("me"));
             Thread waker = Await.get(woken.by);
 
-            // The listener still has that thread, and requests are answered all the same.
+            // The listener still blocks that thread, yet requests get their responses.
             assertThat(store.read(NAME).inbox()).hasSize(1);
             assertThat(waker.getName()).isEqualTo("locker-redis-wakes");
             assertThat(woken.released.complete(true)).isTrue();

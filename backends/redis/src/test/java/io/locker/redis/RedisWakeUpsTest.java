@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Wake-ups, and what is lost of them. */
+/** Tests wake-ups, and the reporting of lost ones. */
 final class RedisWakeUpsTest extends RedisFaultTestBase {
     @Test
-    void whoMayHaveMissedSomethingIsTold() {
+    void aSessionThatMayHaveMissedWakeUpsIsNotified() {
         try (StoreBackend store = open()) {
             WakeRecorder recorder = new WakeRecorder();
             store.sessions().open(new NewSession("me", Duration.ofMinutes(1), "me"), recorder);
@@ -27,7 +27,7 @@ final class RedisWakeUpsTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aRestartOfTheServerIsAGap() {
+    void aRestartOfTheServerIsReportedAsAGap() {
         try (StoreBackend store = open()) {
             WakeRecorder recorder = new WakeRecorder();
             store.sessions().open(new NewSession("me", Duration.ofMinutes(1), "me"), recorder);
@@ -61,7 +61,7 @@ final class RedisWakeUpsTest extends RedisFaultTestBase {
     }
 
     @Test
-    void aListenerThatThrowsHarmsNobody() {
+    void aListenerThatThrowsDoesNotAffectOthers() {
         try (StoreBackend store = open()) {
             WakeRecorder other = new WakeRecorder();
             store.sessions().open(new NewSession("bad", Duration.ofMinutes(1), "bad"), new WakeListener() {

@@ -5,7 +5,7 @@ import io.locker.testkit.server.ServerLaunchConfig;
 import java.util.List;
 
 /**
- * A Sentinel that decides alone about the primary {@code mymaster}.
+ * A Sentinel that monitors, with a quorum of one, the primary {@code mymaster}.
  *
  * @param watched the port of the primary
  */

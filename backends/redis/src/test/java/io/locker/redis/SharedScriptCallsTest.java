@@ -39,7 +39,7 @@ final class SharedScriptCallsTest {
     }
 
     @Test
-    void shareOneCallAndGetTheirOwnResults() throws Exception {
+    void callersShareOneCallAndGetTheirOwnResults() throws Exception {
         long held = number(together(takes, part("held", "first")).get(0));
         try (RedisMonitor monitor = RedisMonitor.of(server.port())) {
             List<Future<Result>> results = together(takes, part("a", "A"), part("held", "second"), part("b", "B"));
@@ -55,7 +55,7 @@ final class SharedScriptCallsTest {
     }
 
     @Test
-    void releaseOnlyTheExpectedRevisionsAndKeepRequests() throws Exception {
+    void aSharedReleaseChecksRevisionsAndKeepsRequests() throws Exception {
         for (Future<Result> taken : together(takes, part("a", "A"), part("b", "B"), part("c", "C"))) {
             Await.get(taken);
         }
@@ -74,7 +74,7 @@ final class SharedScriptCallsTest {
     }
 
     @Test
-    void takeOneLockOnlyOnce() throws Exception {
+    void aLockRequestedTwiceInOneCallIsTakenOnce() throws Exception {
         Await.get(together(takes, part("loads the script", "")).get(0));
 
         List<Future<Result>> results = together(takes, part("a", "first"), part("a", "second"));
@@ -85,7 +85,7 @@ final class SharedScriptCallsTest {
     }
 
     @Test
-    void areNotFailedByAnotherLocksKey() throws Exception {
+    void aBadKeyOfOneLockDoesNotFailTheOthers() throws Exception {
         Await.get(together(takes, part("loads the script", "")).get(0));
         console.ask("SET", "{locker}:l:foreign", "no hash");
 
