@@ -13,26 +13,26 @@ import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sockets over which a client listens.
+ * The sockets on which a client listens for notifications.
  *
- * <p>After each notification the driver looks whether there is another one, by a read that may take a millisecond, the
- * least that a socket can be told to wait; so it tells of each notification a millisecond late. These sockets do not
- * wait then.
+ * <p>After each notification, the driver checks for another one by reading with a timeout of one millisecond, the
+ * shortest that a socket allows. It therefore reports each notification a millisecond late. These sockets skip that
+ * wait.
  */
 final class NotificationSockets {
     private static final int DO_NOT_WAIT = 1;
 
     private NotificationSockets() {}
 
-    /** By what name the driver finds the factory. */
+    /** Returns the class name by which the driver finds the factory. */
     static String factory() {
         return Factory.class.getName();
     }
 
-    /** Public, because the driver makes it. */
+    /** Public, because the driver creates it. */
     public static final class Factory extends SocketFactory {
 
-        /** Makes the factory; called by the driver. */
+        /** Creates the factory; called by the driver. */
         public Factory() {}
 
         @Override
@@ -76,11 +76,11 @@ final class NotificationSockets {
         }
     }
 
-    /** A socket that takes the shortest time for none. */
+    /** A socket that treats the shortest read timeout as no wait at all. */
     private static final class NotificationSocket extends Socket {
         private volatile int millis;
 
-        // Who reads sets the time too, and is one thread.
+        // A single thread both reads and sets the timeout.
         @Override
         @SuppressWarnings("UnsynchronizedOverridesSynchronized")
         public void setSoTimeout(int timeout) throws SocketException {

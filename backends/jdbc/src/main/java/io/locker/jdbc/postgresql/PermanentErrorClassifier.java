@@ -4,13 +4,13 @@ import io.locker.api.BackendUnavailableException;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
 
-/** Tells faults that last until somebody mends them from those that pass, such as a server that is being restarted. */
+/** Distinguishes permanent errors, which an operator must fix, from transient ones such as a server restart. */
 final class PermanentErrorClassifier {
-    /** By SQLSTATE: a name or a right is missing, a value or a setting makes no sense. */
+    /** The SQLSTATE classes for a missing name or privilege, and for an invalid value or setting. */
     private static final Pattern STATES = Pattern.compile("(0A|22|28|3D|3F|42|LK).*");
 
-    /** What the driver and poolers say under the codes of a broken connection. */
-    private static final Pattern WORDS = Pattern.compile(
+    /** Permanent errors that the driver and poolers report with the SQLSTATE of a broken connection. */
+    private static final Pattern MESSAGES = Pattern.compile(
             "no such (database|user)|authentication failed|does not support SSL|could not be verified"
                     + "|Could not open SSL|Could not read SSL|certificate file",
             Pattern.CASE_INSENSITIVE);
@@ -26,6 +26,6 @@ final class PermanentErrorClassifier {
 
     private static boolean lasts(SQLException fault) {
         return STATES.matcher(String.valueOf(fault.getSQLState())).matches()
-                || WORDS.matcher(String.valueOf(fault.getMessage())).find();
+                || MESSAGES.matcher(String.valueOf(fault.getMessage())).find();
     }
 }

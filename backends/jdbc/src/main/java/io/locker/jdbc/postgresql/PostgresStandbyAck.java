@@ -6,19 +6,20 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps this client from relying on writes that a promotion would take back, where commits wait for synchronous
- * standbys.
+ * Keeps this client from relying on writes that a promotion would undo, if commits wait for synchronous standbys.
  *
- * <p>Nobody sees a write before the standbys have it, unless somebody ends the wait ({@code pg_cancel_backend}). Then
- * all see it, and its writer alone is warned. So an answer with a revision that is new to this client comes from a
- * transaction that writes something of its own: its commit waits until the standbys have all that came before.
+ * <p>A write is invisible until the standbys have it, unless the wait is cancelled ({@code pg_cancel_backend}). It then
+ * becomes visible to all, and only its writer is warned. A transaction that returns a revision new to this client
+ * therefore also writes something itself, so that its commit waits until the standbys have all earlier writes.
  */
 final class PostgresStandbyAck {
-    /** A column: makes sure that the server's warning about an ended wait is sent. */
+    /** A column expression that makes sure that the server sends its warning about a cancelled wait. */
     static final String WARNED = "case when current_setting('client_min_messages') = 'error'"
             + " then set_config('client_min_messages', 'warning', true) end";
 
-    /** A column: whether the transaction cannot write, as on a standby, also if there was nothing to write. */
+    /**
+     * A column expression for whether the transaction is read-only, as on a standby, even if it had nothing to write.
+     */
     static final String READ_ONLY = "current_setting('transaction_read_only') = 'on'";
 
     private static final int MOST_KNOWN = 10_000;
@@ -26,8 +27,8 @@ final class PostgresStandbyAck {
     private final Map<LockName, Long> known = new ConcurrentHashMap<>();
 
     /**
-     * A column that writes something if the revision in the answer is another one than the known. Its parameters are
-     * that one, and for how many milliseconds the server may wait for locks.
+     * Returns a column expression that writes something if the returned revision differs from the known one. Its
+     * parameters are the known revision and the lock timeout in milliseconds.
      */
     static String column(String schema) {
         return "case when revision <> ? and current_setting('synchronous_standby_names') <> '' and not " + READ_ONLY
@@ -40,7 +41,7 @@ final class PostgresStandbyAck {
         return known.getOrDefault(name, 0L);
     }
 
-    /** Remembers what a transaction has shown that was confirmed. */
+    /** Records the revision that a confirmed transaction has returned. */
     LockRecord confirmed(LockName name, LockRecord record) {
         if (record.revision() == 0) {
             known.remove(name);

@@ -21,10 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Gathers the swaps of threads that would wait for a connection, so that they share a round trip and a commit.
  *
- * <p>While few swaps are under way, a new one goes at once. Otherwise it queues, and the first in the queue sends the
- * whole queue, as it is when that caller wakes up, on its own thread. Releases that need no flush have a queue of their
- * own, and go while the others wait for the disk. A swap that its batch did not carry out goes again alone, so a lock
- * that blocks or fails concerns only its own caller. An interrupt ends no call; the thread finds it pending afterwards.
+ * <p>While few swaps are under way, a new one is sent at once. Otherwise it queues, and the first in the queue sends
+ * the whole queue, as it is when that caller wakes up, on its own thread. Releases that need no flush have a queue of
+ * their own, and are sent while the others wait for the disk. A swap that its batch did not carry out is sent again
+ * alone, so a lock that blocks or fails concerns only its own caller. An interrupt does not end a call, and the
+ * thread's interrupt status is preserved.
  */
 final class SwapBatcher {
     /** Each swap takes an advisory lock, and this is PostgreSQL's usual {@code max_locks_per_transaction}. */
@@ -39,31 +40,34 @@ final class SwapBatcher {
      */
     record SwapRequest(Swap swap, boolean flush, long deadline) {}
 
-    /** Does the round trips. */
+    /** Performs the round trips. */
     interface Sender {
-        /** Sends a swap that waits for the turn of its lock. */
+        /** Sends a single swap, which waits on the server until its lock is available. */
         SwapResult sendAlone(SwapRequest request);
 
-        /** Sends swaps of different locks by the deadline of the first, and answers for those that had their turn. */
+        /**
+         * Sends swaps of different locks by the first one's deadline, and returns the results of those that did not
+         * have to wait.
+         */
         Map<LockName, SwapResult> sendBatch(List<SwapRequest> requests);
     }
 
     private final Sender sender;
     private final int parallelism;
     private final long longestWait;
-    private final ReentrantLock guard = new ReentrantLock();
+    private final ReentrantLock mutex = new ReentrantLock();
     private final Lane flushed = new Lane();
     private final Lane unflushed = new Lane();
 
-    /** How many callers have their answer and have not woken up yet. */
+    /** The number of callers that have their result but have not woken up yet. */
     private int waking;
 
     /**
-     * Makes a batcher.
+     * Creates a batcher.
      *
-     * @param sender who does the round trips
-     * @param parallelism how many swaps have to be under way before further ones queue
-     * @param longestWait after what time the queue goes although the swaps under way hang
+     * @param sender performs the round trips
+     * @param parallelism how many swaps must be in flight before further ones queue
+     * @param longestWait the time after which the queue is sent even if the swaps in flight hang
      */
     SwapBatcher(Sender sender, int parallelism, Duration longestWait) {
         this.sender = sender;
@@ -88,7 +92,7 @@ final class SwapBatcher {
         return own.result != null ? own.result : sender.sendAlone(request);
     }
 
-    /** Returns the batch that this caller has to send; none once another one has sent its swap, or nobody will. */
+    /** Returns the batch that this caller must send; empty once another caller has sent its swap, or none will. */
     private List<Caller> awaitTurn(Lane lane, Caller own) {
         boolean interrupted = false;
         try {
@@ -110,25 +114,28 @@ final class SwapBatcher {
         }
     }
 
-    /** A caller that has queued for too long calls the sender. If that thread does not run, the caller goes alone. */
+    /**
+     * A caller that has queued for too long signals the first in the queue. If that thread does not run, the caller
+     * sends alone.
+     */
     private boolean leavesStalledQueue(Lane lane, Caller own) {
-        guard.lock();
+        mutex.lock();
         try {
             if (!lane.queue.contains(own)) {
                 return false;
             }
             Caller first = lane.queue.element();
-            boolean stalled = first.equals(own.calledInVain) && !first.equals(own);
-            own.calledInVain = first;
+            boolean stalled = first.equals(own.lastSignalled) && !first.equals(own);
+            own.lastSignalled = first;
             first.signal.countDown();
             return stalled && lane.queue.remove(own);
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
     private List<Caller> onSignal(Lane lane, Caller own) {
-        guard.lock();
+        mutex.lock();
         try {
             List<Caller> batch = List.of();
             if (own.equals(lane.queue.peek())) {
@@ -140,13 +147,14 @@ final class SwapBatcher {
             callSenderIfRoom(unflushed);
             return batch;
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
     /**
-     * In a crowd, one large batch at a time does more than several small ones beside each other. Callers that are just
-     * waking up have their next swap at once, and the first of them would travel alone while the others queue.
+     * Signals the first queued caller if a batch may be sent. With many callers, one large batch at a time is more
+     * efficient than several small ones. Callers that are just waking up will send their next swap at once, and the
+     * first of them would be sent alone while the others queue.
      */
     private void callSenderIfRoom(Lane lane) {
         int callers = flushed.callers() + unflushed.callers() + waking;
@@ -214,15 +222,15 @@ final class SwapBatcher {
     }
 
     private void guarded(Runnable act) {
-        guard.lock();
+        mutex.lock();
         try {
             act.run();
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
-    /** The swaps of one kind that wait, and how many are under way. */
+    /** The waiting swaps of one kind, and the number in flight. */
     private static final class Lane {
         private final Deque<Caller> queue = new ArrayDeque<>();
         private int underWay;
@@ -236,7 +244,7 @@ final class SwapBatcher {
     private static final class Caller {
         private final SwapRequest request;
         private final CountDownLatch signal = new CountDownLatch(1);
-        private @Nullable Caller calledInVain;
+        private @Nullable Caller lastSignalled;
         private @Nullable SwapResult result;
         private @Nullable LockException failure;
 

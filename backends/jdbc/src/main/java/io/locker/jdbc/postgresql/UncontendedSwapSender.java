@@ -24,7 +24,7 @@ final class UncontendedSwapSender {
         usable = hasFunction;
     }
 
-    /** Carries out a swap; empty if nothing was done, and it has to go the usual way. */
+    /** Tries a swap; returns empty if nothing was changed, and the normal path must be used. */
     Optional<SwapResult> trySend(SwapRequest request) {
         Swap swap = request.swap();
         boolean makesOrRemoves = (swap.expected() == 0) != (swap.document() == null);

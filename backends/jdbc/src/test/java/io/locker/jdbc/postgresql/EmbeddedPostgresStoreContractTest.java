@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
-/** The store on the server that comes in an artifact, which is of another version than what is installed. */
+/** The store contract on the server from a Maven artifact, whose version differs from the installed one. */
 @Tag("slow")
 final class EmbeddedPostgresStoreContractTest extends StoreContract {
 
@@ -22,7 +22,7 @@ final class EmbeddedPostgresStoreContractTest extends StoreContract {
                 TestServers.shared(new EmbeddedPostgresLauncher(PostgresLaunchConfig.PLAIN))));
     }
 
-    /** PostgreSQL, wherever it may be installed, from the artifact. */
+    /** Launches PostgreSQL from the artifact, even if one is installed. */
     record EmbeddedPostgresLauncher(PostgresLaunchConfig kind) implements ServerLaunchConfig {
         @Override
         public String name() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The sockets over which a client listens. */
+/** Tests the sockets on which a client listens for notifications. */
 final class NotificationSocketsTest {
     private ServerSocket server;
     private Socket client;
@@ -37,24 +37,24 @@ final class NotificationSocketsTest {
     }
 
     @Test
-    void aLookWithTheShortestTimeDoesNotWait() throws Exception {
+    void aReadWithTheShortestTimeoutDoesNotWait() throws Exception {
         client.setSoTimeout(1);
         byte[] into = new byte[1];
-        int looks = 20;
+        int reads = 20;
 
-        // A look that waits takes a millisecond at least, so no series of them would ever be that quick.
+        // A read that waits takes at least a millisecond, so a series of them could never be this quick.
         Await.until("looks that do not wait", () -> {
             long before = System.nanoTime();
-            for (int i = 0; i < looks; i++) {
+            for (int i = 0; i < reads; i++) {
                 assertThatThrownBy(() -> client.getInputStream().read(into, 0, 1))
                         .isInstanceOf(SocketTimeoutException.class);
             }
-            return System.nanoTime() - before < Duration.ofMillis(looks).toNanos();
+            return System.nanoTime() - before < Duration.ofMillis(reads).toNanos();
         });
     }
 
     @Test
-    void whatHasArrivedIsRead() throws Exception {
+    void availableBytesAreRead() throws Exception {
         other.getOutputStream().write('A');
         Await.until("it has arrived", () -> available() == 1);
 
@@ -65,7 +65,7 @@ final class NotificationSocketsTest {
     }
 
     @Test
-    void anyOtherTimeIsWaitedFor() throws Exception {
+    void aReadWithAnyOtherTimeoutWaits() throws Exception {
         client.setSoTimeout(30_000);
         CompletableFuture<Integer> read = CompletableFuture.supplyAsync(() -> {
             try {

@@ -71,7 +71,7 @@ final class PgpassTest {
 
     @Test
     @Tag("slow")
-    void theSecondHostLetsInWhenTheFirstIsDown() throws Exception {
+    void theSecondHostAcceptsTheLoginWhenTheFirstIsDown() throws Exception {
         try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
             Path rules = server.directory().resolve("data/pg_hba.conf");
             Files.writeString(rules, "host all me 127.0.0.1/32 scram-sha-256\n" + Files.readString(rules));

@@ -48,7 +48,7 @@ final class PostgresBatchTest {
         return new Swap(new LockName(name), 0, "new " + name, new Taken(List.of(), true), Set.of());
     }
 
-    /** Makes a document, and returns the swap that removes it. */
+    /** Creates a document, and returns the swap that removes it. */
     private Swap removal(String name) {
         long revision = other.compareAndSet(creation(name)).record().revision();
         return new Swap(new LockName(name), revision, null, Taken.NOTHING, Set.of());
@@ -68,7 +68,7 @@ final class PostgresBatchTest {
     }
 
     @Test
-    void eachSwapIsJudgedAndAnsweredAsIfItWereAlone() {
+    void eachSwapGetsTheResultThatItWouldGetAlone() {
         Swap stale = new Swap(removal("kinds/stale").name(), 1, null, Taken.NOTHING, Set.of());
         Swap awaited = removal("kinds/awaited");
         Swap handOver = new Swap(
@@ -105,7 +105,7 @@ final class PostgresBatchTest {
     }
 
     @Test
-    void aSwapThatTakesALockForUncontendedHearsHowItReallyIs() {
+    void aSwapThatWronglyAssumesNoContentionGetsTheRecord() {
         Swap stale = new Swap(removal("one/stale").name(), 1, null, Taken.NOTHING, Set.of());
         Map<Swap, Boolean> applied = Map.of(
                 creation("one/free"),
@@ -135,7 +135,7 @@ final class PostgresBatchTest {
     }
 
     @Test
-    void aLockWhoseTurnSomebodyHasIsLeftOut() throws SQLException {
+    void aLockThatAnotherTransactionIsChangingIsLeftOut() throws SQLException {
         LockName blocked = new LockName("batch/blocked");
 
         PostgresTestSchema.BlockingTransaction.during(
@@ -148,7 +148,7 @@ final class PostgresBatchTest {
     }
 
     @Test
-    void aRowThatSomebodyHasLockedEndsTheBatchWithoutAChange() throws SQLException {
+    void aRowLockedElsewhereEndsTheBatchWithoutAChange() throws SQLException {
         Swap locked = removal("batch/locked");
         try (Connection connection = testSchema.connect();
                 Statement statement = connection.createStatement()) {

@@ -52,7 +52,7 @@ final class PostgresCostTest {
                 proxy.through(testSchema.address()), LockerOptions.defaults().withLease(lease));
     }
 
-    /** How many round trips some work takes. */
+    /** Returns the number of round trips that some work takes. */
     private int roundTripsOf(Work work) throws Exception {
         int before = proxy.roundTrips();
         work.run();
@@ -67,8 +67,8 @@ final class PostgresCostTest {
     class RoundTrips {
 
         @Test
-        void ofAnAcquireAreOneAndOfAReleaseOne() throws Exception {
-            // On a clock that stands still, the client does not begin its search for dead holders.
+        void anAcquireAndAReleaseTakeOneRoundTripEach() throws Exception {
+            // With a frozen clock, the client does not start its search for dead holders.
             LockerOptions options = LockerOptions.defaults().withLease(LONG).withTime(new VirtualTime());
             try (Locker locker = Locker.open(proxy.through(testSchema.address()), options)) {
                 locker.lock("warm").acquire().release();
@@ -92,7 +92,7 @@ final class PostgresCostTest {
         }
 
         @Test
-        void ofAHeartbeatAreOneHoweverManyHolds() throws Exception {
+        void aHeartbeatTakesOneRoundTripForAnyNumberOfHolds() throws Exception {
             Duration lease = Duration.ofMillis(1500);
             Duration counted = lease.multipliedBy(2);
             try (Locker locker = open(lease)) {
@@ -101,7 +101,7 @@ final class PostgresCostTest {
                     holds.add(locker.lock("lock " + i).acquire());
                 }
 
-                // The search for dead holders comes once a minute, and may spoil a count or two.
+                // The search for dead holders comes once a minute, and may distort a count or two.
                 int beats = 0;
                 for (int count = 0; count < 4 && (beats < 4 || beats > 13); count++) {
                     beats = roundTripsOf(() -> Await.letPass(counted));
@@ -117,7 +117,7 @@ final class PostgresCostTest {
         }
 
         @Test
-        void ofWhatTheStoreDoesAreOneEach() throws Exception {
+        void eachStoreOperationTakesOneRoundTrip() throws Exception {
             try (StoreBackend store = PostgresTestSchema.open(proxy.through(testSchema.address()), LONG)) {
                 assertThat(roundTripsOf(() -> store.read(NAME))).isOne();
                 assertThat(roundTripsOf(() -> store.post(NAME, List.of("a", "b"), Set.of("nobody"))))
@@ -144,7 +144,7 @@ final class PostgresCostTest {
 
         @Test
         @DetectsKnownFault("U15")
-        void areAFewForAThousandHolds() throws Exception {
+        void aThousandHoldsNeedOnlyAFewConnections() throws Exception {
             try (Locker locker = open(LONG)) {
                 ExecutorService threads = Executors.newFixedThreadPool(16);
                 try {
@@ -165,7 +165,7 @@ final class PostgresCostTest {
         }
 
         @Test
-        void areTwoForWhoHoldsAndWaits() throws Exception {
+        void aClientThatHoldsAndListensUsesTwoConnections() throws Exception {
             try (Locker holder = open(LONG)) {
                 holder.lock("cost/42").acquire();
                 PostgresTestSchema.requirePush(holder.capabilities());
@@ -179,7 +179,7 @@ final class PostgresCostTest {
 
         @Test
         @DetectsKnownFault("U8")
-        void areNoneAfterManyNames() throws Exception {
+        void manyNamesLeaveNoRows() throws Exception {
             int names = Boolean.getBoolean("test.full") ? 20_000 : 2_000;
             int threads = 4;
             long begin = System.nanoTime();
@@ -207,7 +207,7 @@ final class PostgresCostTest {
         }
 
         @Test
-        void ofSessionsThatDiedGoThoughNobodyAsks() throws Exception {
+        void rowsOfDeadSessionsAreRemovedUnprompted() throws Exception {
             try (StoreBackend dies = testSchema.open();
                     Locker lives = open(Duration.ofSeconds(6))) {
                 lives.lock("cost/42").acquire();

@@ -162,7 +162,7 @@ final class PostgresDataSourceTest {
     }
 
     @Test
-    void noConnectionGoesOnListeningInThePool() throws SQLException {
+    void noConnectionKeepsListeningInThePool() throws SQLException {
         try (HikariDataSource pool = pool(config -> {})) {
             options.open(opaque(pool), TIMEOUT).close();
 
@@ -191,7 +191,7 @@ final class PostgresDataSourceTest {
     }
 
     @Test
-    void connectionsThatDoNotCommitByThemselvesAreGivenBackSo() throws SQLException {
+    void connectionsWithoutAutocommitAreReturnedUnchanged() throws SQLException {
         try (HikariDataSource pool = pool(config -> config.setAutoCommit(false));
                 StoreBackend store = options.open(opaque(pool), TIMEOUT)) {
             use(store);
@@ -209,7 +209,7 @@ final class PostgresDataSourceTest {
     }
 
     @Test
-    void connectionsOfAnotherIsolationAreOverridden() {
+    void aConnectionsIsolationLevelIsOverridden() {
         try (HikariDataSource pool = pool(config -> config.setTransactionIsolation("TRANSACTION_REPEATABLE_READ"));
                 StoreBackend store = options.open(pool, TIMEOUT)) {
             use(store);
@@ -231,9 +231,9 @@ final class PostgresDataSourceTest {
         Await.until("all are closed", () -> testSchema.look(query).equals(List.of("0")));
     }
 
-    /** As data sources do that are bound to the transaction of a thread. */
+    /** A data source that is bound to the thread's transaction returns such connections. */
     @Test
-    void aConnectionWithATransactionUnderWayIsLeftAlone() throws SQLException {
+    void aConnectionWithAnOpenTransactionIsLeftAlone() throws SQLException {
         testSchema.open().close();
         try (Connection mine = plain().getConnection();
                 Statement statement = mine.createStatement()) {
@@ -252,7 +252,7 @@ final class PostgresDataSourceTest {
     }
 
     @Test
-    void aPoolThatLeavesATransactionOpenIsToldTheRemedy() {
+    void aPoolThatLeavesATransactionOpenIsReportedWithARemedy() {
         Consumer<HikariConfig> manual = config -> {
             config.setAutoCommit(false);
             config.setSchema("public");
@@ -319,7 +319,7 @@ final class PostgresDataSourceTest {
     }
 
     @Test
-    void aPoolOfOneIsTooSmallToListenToo() {
+    void aPoolOfOneConnectionIsTooSmallForListening() {
         try (HikariDataSource pool = pool(config -> {
             config.setMaximumPoolSize(1);
             config.setConnectionTimeout(500);
@@ -332,7 +332,7 @@ final class PostgresDataSourceTest {
     }
 
     @Test
-    void optionsThatMakeNoSenseAreRefused() {
+    void invalidOptionsAreRefused() {
         assertThatThrownBy(() -> options.withSchema("a.b")).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> options.withLookAgain(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);
         assertThat(options.withLookAgain(TIMEOUT).lookAgain()).isEqualTo(TIMEOUT);

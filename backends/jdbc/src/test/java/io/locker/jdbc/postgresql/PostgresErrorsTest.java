@@ -20,7 +20,7 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.PSQLState;
 import org.postgresql.util.ServerErrorMessage;
 
-/** What is said about a fault, and what is claimed to be known. */
+/** Tests the error messages, and what they claim about the outcome. */
 final class PostgresErrorsTest {
     private final PostgresErrors errors = new PostgresErrors("postgresql://db/app");
 
@@ -42,20 +42,20 @@ final class PostgresErrorsTest {
                     "25006", "40001", "40P01", "42883", "42P01", "53100", "53200", "55P03", "57014", "LK001", "LK002",
                     "XX000"
                 })
-        void thatTheServerRefusedChangedNothing(String state) {
+        void aRequestThatTheServerRefusedChangedNothing(String state) {
             assertThat(errors.failed(said(state), true)).isInstanceOf(BackendUnavailableException.class);
             assertThat(errors.failed(said(state), false)).isInstanceOf(BackendUnavailableException.class);
         }
 
         @ParameterizedTest
         @ValueSource(strings = {"57P01", "57P02", "57P05", "25P03", "08P01"})
-        void thatTheServerEndedWithTheConnectionIsUnknown(String state) {
+        void anErrorThatClosesTheConnectionHasAnUnknownOutcome(String state) {
             assertThat(errors.failed(said(state), true)).isInstanceOf(OutcomeUnknownException.class);
             assertThat(errors.failed(said(state), false)).isInstanceOf(BackendUnavailableException.class);
         }
 
         @Test
-        void withoutAnAnswerIsUnknown() {
+        void aRequestWithoutAResponseHasAnUnknownOutcome() {
             assertThat(errors.failed(broken(new EOFException()), true)).isInstanceOf(OutcomeUnknownException.class);
             assertThat(errors.failed(broken(new EOFException()), false))
                     .isInstanceOf(BackendUnavailableException.class)
@@ -65,7 +65,7 @@ final class PostgresErrorsTest {
         }
 
         @Test
-        void thatFailedBeforeTheConnectionBrokeIsUnknown() {
+        void anErrorFollowedByABrokenConnectionHasAnUnknownOutcome() {
             SQLException refused = said("42P01");
             refused.setNextException(broken(new EOFException()));
 
@@ -73,20 +73,20 @@ final class PostgresErrorsTest {
         }
 
         @Test
-        void thatTheDriverRefusedIsUnknown() {
+        void anErrorFromTheDriverHasAnUnknownOutcome() {
             assertThat(errors.failed(new SQLException("a fault of the driver"), true))
                     .isInstanceOf(OutcomeUnknownException.class);
         }
 
         @Test
-        void withoutTheRightIsNotPermitted() {
+        void aMissingPrivilegeIsReportedAsNotPermitted() {
             assertThat(errors.failed(said("42501"), true))
                     .isInstanceOf(NotPermittedException.class)
                     .hasMessageStartingWith("This user lacks a privilege");
         }
 
         @Test
-        void isToldWithServerAndCode() {
+        void theMessageNamesTheServerAndTheCode() {
             assertThat(errors.failed(said("53100"), true))
                     .hasMessage("The PostgreSQL server is out of disk space; free some space and try again."
                             + " server=postgresql://db/app code=53100 detail=what it said");
@@ -96,13 +96,13 @@ final class PostgresErrorsTest {
         }
     }
 
-    /** No connection was had, so nothing was sent. */
+    /** Connecting failed, so nothing was sent. */
     @Nested
     class NoConnection {
 
         @ParameterizedTest
         @ValueSource(strings = {"28P01", "28000"})
-        void becauseTheUserIsRefused(String state) {
+        void aRejectedUserIsReported(String state) {
             assertThat(errors.notConnected(said(state)))
                     .isInstanceOf(NotPermittedException.class)
                     .hasMessageStartingWith("The PostgreSQL server denied access;");
@@ -110,7 +110,7 @@ final class PostgresErrorsTest {
 
         @ParameterizedTest
         @ValueSource(strings = {"3D000", "53300", "57P03"})
-        void becauseTheServerRefuses(String state) {
+        void aRefusalByTheServerIsReported(String state) {
             assertThat(errors.notConnected(said(state)))
                     .isInstanceOf(BackendUnavailableException.class)
                     .hasMessageContaining("code=" + state);
@@ -118,7 +118,7 @@ final class PostgresErrorsTest {
 
         @ParameterizedTest
         @ValueSource(strings = {"53300", "57P03", "08001", "25006"})
-        void whichMayPass(String state) {
+        void temporaryConnectFailuresAreTransient(String state) {
             assertThat(errors.notConnected(said(state)))
                     .isInstanceOfSatisfying(
                             BackendUnavailableException.class,
@@ -127,7 +127,7 @@ final class PostgresErrorsTest {
 
         @ParameterizedTest
         @ValueSource(strings = {"3D000", "42P01", "3F000"})
-        void whichLasts(String state) {
+        void otherConnectFailuresArePermanent(String state) {
             assertThat(errors.notConnected(said(state)))
                     .isInstanceOfSatisfying(
                             BackendUnavailableException.class,
@@ -135,7 +135,7 @@ final class PostgresErrorsTest {
         }
 
         @Test
-        void becauseOfTheNetwork() {
+        void aNetworkFailureIsReported() {
             assertThat(errors.notConnected(broken(new UnknownHostException("db"))))
                     .hasMessageStartingWith("The host name of the PostgreSQL server cannot be resolved.");
             assertThat(errors.notConnected(broken(new ConnectException("refused"))))
@@ -145,7 +145,7 @@ final class PostgresErrorsTest {
         }
 
         @RepeatedTest(10)
-        void becauseAPoolCannotReachTheServer() {
+        void aPoolThatCannotReachTheServerIsReported() {
             SQLException why = broken(new ConnectException("refused"));
 
             assertThat(errors.notConnected(new SQLTransientConnectionException("pool - not available", why)))
@@ -153,7 +153,7 @@ final class PostgresErrorsTest {
         }
 
         @Test
-        void becauseAPoolHasNone() {
+        void anExhaustedPoolIsReported() {
             assertThat(errors.notConnected(new SQLTransientConnectionException("pool - Connection is not available")))
                     .isInstanceOf(BackendUnavailableException.class)
                     .hasMessageContaining("detail=pool - Connection is not available");

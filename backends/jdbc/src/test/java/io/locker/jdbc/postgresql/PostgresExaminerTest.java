@@ -147,7 +147,7 @@ final class PostgresExaminerTest {
 
     @Test
     @Tag("ci")
-    void aCertificateNearItsEndIsFound(@TempDir Path folder) throws IOException {
+    void aCertificateThatExpiresSoonIsFound(@TempDir Path folder) throws IOException {
         TestCertificate made = TestCertificate.make(folder, "san=ip:127.0.0.1");
         try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
             PostgresTestSchema schema = PostgresTestSchema.on(server);

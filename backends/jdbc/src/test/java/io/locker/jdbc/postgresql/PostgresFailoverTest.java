@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of locks when the server is killed, promoted or made anew. */
+/** Tests what happens to locks when the server is killed, promoted or re-created. */
 final class PostgresFailoverTest {
     private static final LockName NAME = new LockName("failover/42");
 
@@ -45,13 +45,13 @@ final class PostgresFailoverTest {
         return token >> 52;
     }
 
-    /** The server goes away and comes back with its data. */
+    /** The server stops, and restarts with its data. */
     @Nested
     class Restarts {
 
         @Test
         @DetectsKnownFault({"U2", "U17"})
-        void everybodyIsServedAgainAndNoOlderTokenPasses() throws Exception {
+        void allClientsRecoverAndNoStaleTokenIsAccepted() throws Exception {
             try (TestServer server = TestServers.own(DURABLE);
                     PostgresLoad load =
                             new PostgresLoad(PostgresTestSchema.on(server).address())) {
@@ -72,7 +72,7 @@ final class PostgresFailoverTest {
 
         @Test
         @Tag("slow")
-        void aServerThatStoodStillIsWaitedForNoLongerThanARequestMay() throws Exception {
+        void aRequestToAFrozenServerEndsAtItsTimeout() throws Exception {
             try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN);
                     PostgresLoad load =
                             new PostgresLoad(PostgresTestSchema.on(server).address())) {
@@ -85,7 +85,7 @@ final class PostgresFailoverTest {
         }
 
         @Test
-        void aHoldOutlivesAServerThatIsBackBeforeItsSessionIsOver() throws Exception {
+        void aHoldSurvivesARestartShorterThanItsLease() throws Exception {
             LockerOptions outlives = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
             try (TestServer server = TestServers.own(DURABLE);
                     Locker locker = Locker.open(PostgresTestSchema.on(server).address(), outlives);
@@ -102,7 +102,7 @@ final class PostgresFailoverTest {
         }
 
         @Test
-        void aGrantSurvivesAlthoughTheServerCommitsLater() throws Exception {
+        void aGrantSurvivesOnAServerWithAsynchronousCommit() throws Exception {
             boolean lost = false;
             try (TestServer server = TestServers.own(DURABLE.with("synchronous_commit=off", "wal_writer_delay=10s"))) {
                 PostgresTestSchema testSchema = PostgresTestSchema.on(server);
@@ -128,7 +128,7 @@ final class PostgresFailoverTest {
                             .isEmpty();
                 }
             }
-            // Else the server would have kept the grant anyway.
+            // If no commit was lost, the server would have kept the grant anyway, and the test proves nothing.
             assertThat(lost).isTrue();
         }
     }
@@ -211,9 +211,9 @@ final class PostgresFailoverTest {
             }
         }
 
-        /** The clock of the new server is another one. */
+        /** The new server has a different clock. */
         @Test
-        void aSessionGetsItsTimeAnewFromThePromotedStandby() throws Exception {
+        void aPromotedStandbyRestartsASessionsLease() throws Exception {
             Duration timeToLive = Duration.ofSeconds(1);
             try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
                     TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
@@ -239,10 +239,10 @@ final class PostgresFailoverTest {
             }
         }
 
-        /** Nothing but the token can tell then; it does. */
+        /** Only the token can distinguish the two holders then. */
         @Test
         @DetectsKnownFault({"A3", "A10"})
-        void ofTwoPrimariesTheLaterGivesTheGreaterTokens() throws Exception {
+        void ofTwoPrimariesTheNewerOneIssuesGreaterTokens() throws Exception {
             try (TestServer old = TestServers.own(PostgresLaunchConfig.PLAIN);
                     TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(old))) {
                 PostgresTestSchema testSchema = PostgresTestSchema.on(old);
@@ -270,7 +270,7 @@ final class PostgresFailoverTest {
         }
 
         @Test
-        void aStandbyIsNoPlaceForLocks() {
+        void aStandbyIsRefused() {
             try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
                     TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
                 PostgresTestSchema testSchema = PostgresTestSchema.on(primary);
@@ -305,13 +305,13 @@ final class PostgresFailoverTest {
         }
     }
 
-    /** The data come to a server of another identity. */
+    /** The data is restored on a server with another identity. */
     @Nested
     class Dumps {
 
         @Test
         @DetectsKnownFault({"G3", "U2"})
-        void tokensGoOnAboveThoseGivenAfterTheDump() throws Exception {
+        void tokensStayAboveThoseIssuedAfterTheDump() throws Exception {
             try (TestServer first = TestServers.own(PostgresLaunchConfig.PLAIN);
                     TestServer second = TestServers.own(PostgresLaunchConfig.PLAIN.with("cluster_name=other"))) {
                 PostgresTestSchema testSchema = PostgresTestSchema.on(first);
@@ -330,7 +330,7 @@ final class PostgresFailoverTest {
 
         @Test
         @Tag("slow")
-        void tokensGoOnWhereTheTimelineBeginsAnew() throws Exception {
+        void tokensKeepRisingWhenTheTimelineRestarts() throws Exception {
             try (TestServer first = TestServers.own(PostgresLaunchConfig.PLAIN);
                     TestServer promoted = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(first));
                     TestServer last = TestServers.own(PostgresLaunchConfig.PLAIN.with("cluster_name=other"))) {
@@ -392,7 +392,7 @@ final class PostgresFailoverTest {
                     }
                 }
             } catch (java.nio.file.NoSuchFileException e) {
-                // Nor on a machine without Debian's.
+                // This machine does not have Debian's PostgreSQL directory.
             }
             return Assumptions.abort("There is no " + program + " of Debian's postgresql.");
         }

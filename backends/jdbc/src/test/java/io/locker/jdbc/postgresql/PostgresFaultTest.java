@@ -41,7 +41,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** What the PostgreSQL backend says and does when a request, a connection or a wake-up goes wrong. */
+/** Tests how the PostgreSQL backend behaves, and what it reports, when a request, a connection or a wake-up fails. */
 final class PostgresFaultTest {
     private static final LockName NAME = new LockName("fault/42");
     private static final Duration SHORT = Duration.ofSeconds(2);
@@ -71,7 +71,7 @@ final class PostgresFaultTest {
         return store.compareAndSet(new Swap(NAME, expected, document, Taken.NOTHING, Set.of()));
     }
 
-    /** That a server which answers in time refuses something. */
+    /** Asserts that a server that responds in time refuses a call, and that nothing was changed. */
     private static AbstractThrowableAssert<?, ? extends Throwable> changesNothing(ThrowingCallable call) {
         Throwable failure = catchThrowable(call);
         if (failure instanceof OutcomeUnknownException unanswered) {
@@ -80,7 +80,7 @@ final class PostgresFaultTest {
         return assertThat(failure).isInstanceOf(BackendUnavailableException.class);
     }
 
-    /** Ends connections of the place at the server. */
+    /** Terminates this schema's connections on the server. */
     private void terminate(String which) {
         testSchema.run("select pg_terminate_backend(pid) from pg_stat_activity where application_name = 'locker'"
                 + " and query like '%"
@@ -91,8 +91,8 @@ final class PostgresFaultTest {
     class Requests {
 
         @Test
-        void thatWaitTooLongForALockChangeNothing() throws Exception {
-            // The server gives up a tenth of the time before the client would.
+        void aRequestThatWaitsTooLongForALockChangesNothing() throws Exception {
+            // The server times out a tenth of the timeout earlier than the client.
             try (StoreBackend store = PostgresTestSchema.open(testSchema.address(), Duration.ofSeconds(3))) {
                 long revision = write(store, "held").record().revision();
                 BlockingTransaction.during(testSchema, NAME, () -> {
@@ -108,7 +108,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void thatTheServerCancelsChangeNothing() throws Exception {
+        void aRequestThatTheServerCancelsChangesNothing() throws Exception {
             try (StoreBackend store = testSchema.open()) {
                 long revision = write(store, "held").record().revision();
                 try (BlockingTransaction turn = new BlockingTransaction(testSchema, NAME)) {
@@ -124,8 +124,8 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void withoutAnAnswerAreUnknownAndTheNextWorks() {
-            testSchema.open().close(); // to make the tables may take longer than the short time
+        void aLostResponseIsAnUnknownOutcomeAndTheNextCallWorks() {
+            testSchema.open().close(); // creating the tables may take longer than the short timeout
             try (StoreBackend store = openThroughProxy(SHORT)) {
                 long revision = write(store, "held").record().revision();
                 proxy.loseAnswers(true);
@@ -142,7 +142,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void overAConnectionThatWasCutAreUnknownAndOtherwiseRepeated() {
+        void afterACutOnlyRepeatableRequestsAreRetried() {
             try (StoreBackend store = openThroughProxy(LONG)) {
                 long revision = write(store, "held").record().revision();
                 store.sessions().open(new NewSession("one", LONG, "holder"), new WakeRecorder());
@@ -161,7 +161,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void thatTheServerTerminatesAreUnknown() throws Exception {
+        void aRequestThatTheServerTerminatesHasAnUnknownOutcome() throws Exception {
             try (StoreBackend store = testSchema.open()) {
                 long revision = write(store, "held").record().revision();
                 try (BlockingTransaction turn = new BlockingTransaction(testSchema, NAME)) {
@@ -175,7 +175,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void ofAThreadThatIsInterruptedAreDone() throws Exception {
+        void theRequestsOfAnInterruptedThreadComplete() throws Exception {
             try (StoreBackend store = testSchema.open()) {
                 long revision = write(store, "held").record().revision();
                 CompletableFuture<Thread> thread = new CompletableFuture<>();
@@ -196,7 +196,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void toAClosedBackendAreRefused() {
+        void aClosedBackendRefusesRequests() {
             StoreBackend store = testSchema.open();
             store.close();
             store.close();
@@ -208,7 +208,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void forAnIdThatIsUsedTwiceAreRefused() {
+        void aReusedSessionIdIsRefused() {
             try (StoreBackend store = testSchema.open()) {
                 NewSession session = new NewSession("same", LONG, "holder");
                 store.sessions().open(session, new WakeRecorder());
@@ -223,7 +223,7 @@ final class PostgresFaultTest {
     class WakeUps {
 
         @Test
-        void goOnAfterTheListenerWasTerminated() {
+        void wakeUpsResumeAfterTheListenerWasTerminated() {
             try (StoreBackend store = testSchema.open();
                     StoreBackend other = testSchema.open()) {
                 WakeRecorder woken = new WakeRecorder();
@@ -240,7 +240,7 @@ final class PostgresFaultTest {
 
         @Test
         @DetectsKnownFault("U11")
-        void thatAreLostAreMadeUpForByLooking() throws Exception {
+        void pollingMakesUpForLostWakeUps() throws Exception {
             try (Locker holder = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
                     Locker waiter = Locker.open(
                             proxy.through(testSchema.address("lookAgain=400")), PostgresTestSchema.PATIENT)) {
@@ -259,7 +259,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void ofGarbageAreIgnored() {
+        void malformedWakeUpsAreIgnored() {
             try (StoreBackend store = testSchema.open();
                     StoreBackend other = testSchema.open()) {
                 WakeRecorder woken = new WakeRecorder();
@@ -276,7 +276,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void areSentOnlyIfSomebodyWaits() throws Exception {
+        void wakeUpsAreSentOnlyIfAClientWaits() throws Exception {
             try (Locker alone = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
                     Locker other = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
                     Connection listener = testSchema.connect();
@@ -302,7 +302,7 @@ final class PostgresFaultTest {
 
         @Test
         @DetectsKnownFault("U14")
-        void thatAreUnpluggedBlockNobodyForLong() throws Exception {
+        void aDisconnectedHolderDoesNotBlockOthersForLong() throws Exception {
             Duration lease = Duration.ofSeconds(2);
             LockerOptions options = LockerOptions.defaults().withLease(lease);
             try (Locker unplugged = Locker.open(proxy.through(testSchema.address()), options);
@@ -324,7 +324,7 @@ final class PostgresFaultTest {
 
         @Test
         @DetectsKnownFault({"G1", "U14"})
-        void behindATransactionPoolerFindOutThatNobodyWakesThem() throws Exception {
+        void clientsBehindATransactionPoolerDetectMissingWakeUps() throws Exception {
             TestServer pooler = TestServers.shared(PgBouncerLaunchConfig.inFrontOf(server));
             String address = testSchema.addressThrough(pooler);
             try (Locker one = Locker.open(address, PostgresTestSchema.PATIENT);
@@ -351,7 +351,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void behindASessionPoolerAreWoken() throws Exception {
+        void clientsBehindASessionPoolerAreWoken() throws Exception {
             try (TestServer pooler = TestServers.own(new PgBouncerLaunchConfig(server.port(), 10, "session"));
                     Locker one = Locker.open(testSchema.addressThrough(pooler, "lookAgain=60000"));
                     Locker two = Locker.open(testSchema.addressThrough(pooler, "lookAgain=60000"))) {
@@ -367,7 +367,7 @@ final class PostgresFaultTest {
         }
 
         @Test
-        void whoseConnectionsAreTerminatedGoOn() throws Exception {
+        void clientsRecoverFromTerminatedConnections() throws Exception {
             try (PostgresLoad load = new PostgresLoad(testSchema.address())) {
                 for (int i = 0; i < 30; i++) {
                     terminate("");

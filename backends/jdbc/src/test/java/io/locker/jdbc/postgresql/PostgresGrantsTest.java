@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The grants that the script names. */
 final class PostgresGrantsTest {
     @Test
-    void areEnoughWhereFunctionsAreNotForEverybody() throws InterruptedException {
+    void theGrantsSufficeWhenFunctionsAreNotPublic() throws InterruptedException {
         try (PostgresTestSchema testSchema = PostgresTestSchema.shared()) {
             String user = testSchema.schema() + "_user";
             String script =

@@ -28,18 +28,18 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Several clients that take a few locks again and again, and write to a fenced resource under each, while harm is done
- * to the server.
+ * Several clients that take a few locks repeatedly, and write to a fenced resource under each, while the server suffers
+ * faults.
  */
 final class PostgresLoad implements AutoCloseable {
     static final Duration LEASE = Duration.ofSeconds(3);
 
-    /** Within which time after a fault all are served again, beside the lease. */
+    /** The time, in addition to the lease, within which all clients must be served again after a fault. */
     private static final Duration GRACE = Duration.ofSeconds(2);
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration HELD = Duration.ofMillis(2);
-    private static final Duration REST_AFTER_FAILURE = Duration.ofMillis(20);
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(20);
     private static final List<String> NAMES = List.of("one", "two", "three");
     private static final int CLIENTS = 4;
 
@@ -51,7 +51,7 @@ final class PostgresLoad implements AutoCloseable {
     private final List<Future<?>> workers = new ArrayList<>();
     private volatile boolean ended;
 
-    /** One grant, when it was told. */
+    /** One grant, and when the client received it. */
     private record Grant(String worker, String name, long token, long atNanos) {}
 
     /** Opens the clients and begins. */
@@ -83,7 +83,7 @@ final class PostgresLoad implements AutoCloseable {
                 resource.access(hold.token(), worker, Kind.LEAVE);
             } catch (LockException e) {
                 note(e);
-                LockSupport.parkNanos(REST_AFTER_FAILURE.toNanos());
+                LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos());
             } catch (InterruptedException e) {
                 return;
             }
@@ -104,19 +104,19 @@ final class PostgresLoad implements AutoCloseable {
                 == workers.size();
     }
 
-    /** Waits until everybody has held a lock since now, and says how long that took. */
+    /** Waits until every client has held a lock from now on, and returns how long that took. */
     Duration awaitAllServed() {
         long now = System.nanoTime();
         Await.until(LEASE.plus(GRACE), "everybody is served again", () -> allServedSince(now));
         return Duration.ofNanos(System.nanoTime() - now);
     }
 
-    /** The greatest token of each lock that was told until now. */
+    /** Returns the greatest token granted so far for each lock. */
     Map<String, Long> greatestTokens() {
         return tokens(Long.MIN_VALUE, Math::max);
     }
 
-    /** The least token of each lock that was told after a moment. */
+    /** Returns the smallest token granted for each lock after the given time. */
     Map<String, Long> leastTokensSince(long moment) {
         return tokens(moment, Math::min);
     }
@@ -127,12 +127,12 @@ final class PostgresLoad implements AutoCloseable {
                 .collect(Collectors.toMap(Grant::name, Grant::token, best));
     }
 
-    /** Says what happened, among the words of the build. */
+    /** Prints the results to the build's output. */
     static void tell(String what) {
         System.out.println("postgresql, " + what);
     }
 
-    /** Ends the work, and checks that no resource let an older token in after a newer one. Says what happened. */
+    /** Stops the clients, checks that no resource accepted an older token after a newer one, and returns a summary. */
     String end() throws ExecutionException {
         ended = true;
         for (Future<?> worker : workers) {

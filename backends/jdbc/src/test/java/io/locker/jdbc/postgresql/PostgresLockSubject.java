@@ -5,7 +5,9 @@ import io.locker.testkit.server.TestServer;
 import java.util.List;
 import java.util.Optional;
 
-/** The PostgreSQL backend in a schema of the test, reachable from other processes, with every table looked at. */
+/**
+ * The PostgreSQL backend in a test's schema. Other processes can reach it, and every table is checked for leftovers.
+ */
 final class PostgresLockSubject extends StoreLockSubject {
     private final PostgresTestSchema testSchema;
     private final String address;
@@ -20,7 +22,7 @@ final class PostgresLockSubject extends StoreLockSubject {
         this(testSchema, testSchema.address());
     }
 
-    /** Clients that reach the place through a pooler, and do not find out anew each time that nobody wakes them. */
+    /** Creates a subject whose clients connect through a pooler, and do not probe for wake-ups each time. */
     PostgresLockSubject(PostgresTestSchema testSchema, TestServer pooler) {
         this(testSchema, testSchema.addressThrough(pooler, "listen=false"));
     }

@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What moves between the server and clients that have seen a long queue. */
+/** Tests the traffic between the server and clients that have already seen a long queue. */
 final class PostgresLongQueueTest {
     @Test
-    void anotherDocumentWithTheSameRevisionIsNotTakenForTheKnownOne() {
+    void aDifferentDocumentWithTheCachedRevisionIsDetected() {
         LockName name = new LockName("longqueue/restored");
         String queue = "locker 1" + "\nwait s/1 shared".repeat(100) + "\n";
         try (PostgresTestSchema testSchema = PostgresTestSchema.shared();
@@ -37,7 +37,7 @@ final class PostgresLongQueueTest {
     }
 
     @Test
-    void neitherAnArrivalNorAHandOverNorAPollMovesTheQueue() throws InterruptedException {
+    void noArrivalHandOverOrPollTransfersTheWholeQueue() throws InterruptedException {
         TestServer server = TestServers.shared(PostgresLaunchConfig.PLAIN);
         try (PostgresTestSchema testSchema = PostgresTestSchema.on(server);
                 FaultProxy proxy = new FaultProxy(server.port())) {

@@ -27,14 +27,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What notifications of the server may cost: nothing but time. */
+/** Tests that problems with the server's notifications cost only time. */
 @Tag("one-java")
 @Tag("ci")
 final class PostgresNotificationTest {
     private static final LockName NAME = new LockName("notification/42");
     private static final String QUEUE_IS_FULL = "54000";
 
-    /** The queue of such a server is full after half a megabyte, in place of eight gigabytes. */
+    /** The queue of such a server is full after half a megabyte, instead of eight gigabytes. */
     private static final EmbeddedPostgresLauncher SMALL_QUEUE =
             new EmbeddedPostgresLauncher(PostgresLaunchConfig.PLAIN.with("max_notify_queue_pages=64"));
 
@@ -58,7 +58,7 @@ final class PostgresNotificationTest {
     }
 
     @Test
-    void aQueueThatIsFullStopsNoReleaseAndNoHandOver() throws Exception {
+    void aFullNotificationQueueStopsNoReleaseOrHandOver() throws Exception {
         try (TestServer server = TestServers.own(SMALL_QUEUE)) {
             PostgresTestSchema testSchema = PostgresTestSchema.on(server);
             try (Locker alice = Locker.open(testSchema.address(), PostgresTestSchema.PATIENT);
@@ -74,7 +74,7 @@ final class PostgresNotificationTest {
                 assertThat(hold.release()).isEqualTo(Release.RELEASED);
 
                 assertThat(Await.get(turn).release()).isEqualTo(Release.RELEASED);
-                // Who comes now finds no way to try out whether it would be woken.
+                // A client that opens now cannot probe whether wake-ups reach it.
                 try (StoreBackend late = testSchema.open()) {
                     assertThat(late.capabilities().has(Capability.PUSH)).isTrue();
                     assertThat(late.post(NAME, List.of("claim"), Set.of("somebody"))
@@ -86,7 +86,7 @@ final class PostgresNotificationTest {
     }
 
     @Test
-    void behindATransactionPoolerNobodyGoesOnListening() throws Exception {
+    void behindATransactionPoolerNoProcessKeepsListening() throws Exception {
         TestServer server = TestServers.shared(PostgresLaunchConfig.PLAIN);
         int processes = 3;
         try (PostgresTestSchema testSchema = PostgresTestSchema.on(server);
@@ -111,7 +111,7 @@ final class PostgresNotificationTest {
             for (int i = 0; i < processes; i++) {
                 Connection connection = PostgresTestSchema.connect(pooler.url());
                 all.add(connection);
-                // As long as the transaction lasts, the process is lent to nobody else.
+                // While the transaction lasts, the server process is not lent to another client.
                 run(connection, "begin");
                 try (Statement statement = connection.createStatement();
                         ResultSet row = statement.executeQuery(

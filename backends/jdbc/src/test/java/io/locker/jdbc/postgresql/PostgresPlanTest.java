@@ -82,7 +82,7 @@ final class PostgresPlanTest {
     }
 
     @Test
-    void aClientOpensWhileSomebodyChangesTheFunctions() throws SQLException {
+    void aClientOpensWhileAnotherChangesTheFunctions() throws SQLException {
         testSchema.run("alter function SCHEMA.locker_read reset all");
         try (Connection administrator = testSchema.connect();
                 Statement statement = administrator.createStatement()) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** What a program's pool gets back when a client closes. A pool warns of a connection that comes back broken. */
 final class PostgresPoolReturnTest {
     @Test
-    void theListeningConnectionComesBackWholeAndDeaf() throws SQLException {
+    void theListeningConnectionIsReturnedIntactAndUnsubscribed() throws SQLException {
         try (PostgresTestSchema testSchema = PostgresTestSchema.shared();
                 HikariDataSource pool = new HikariDataSource()) {
             pool.setJdbcUrl("jdbc:" + testSchema.address().replace("postgres@", ""));

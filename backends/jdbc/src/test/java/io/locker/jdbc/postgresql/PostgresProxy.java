@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Stands between clients and a server, counts round trips, and does harm. */
+/** A proxy between clients and a server that counts round trips and injects faults. */
 final class PostgresProxy implements AutoCloseable {
     private static final int UNTYPED = 0;
     private static final char SYNC = 'S';
@@ -40,12 +40,12 @@ final class PostgresProxy implements AutoCloseable {
         start("accepts", this::accept);
     }
 
-    /** The address of a place as seen through here. */
+    /** Returns the given address, rewritten to go through this proxy. */
     String through(String address) {
         return address.replace(":" + port + "/", ":" + listener.getLocalPort() + "/");
     }
 
-    /** How often a client has waited for the server, but for greetings. */
+    /** Returns how often a client has waited for the server, excluding the start-up of connections. */
     int roundTrips() {
         return roundTrips.get();
     }
@@ -59,12 +59,12 @@ final class PostgresProxy implements AutoCloseable {
         notificationsAreLost = true;
     }
 
-    /** From now on requests reach the server, and their answers nobody. */
+    /** Sets whether responses are dropped; requests still reach the server. */
     void loseAnswers(boolean lost) {
         answersAreLost = lost;
     }
 
-    /** From now on requests reach nobody. */
+    /** Drops all further requests. */
     void loseRequests() {
         requestsAreLost = true;
     }
@@ -107,12 +107,14 @@ final class PostgresProxy implements AutoCloseable {
         }
     }
 
-    /** A greeting has no type; the first of them may ask for encryption, which such a server answers by one letter. */
+    /**
+     * A start-up message has no type byte. The first may request encryption, which the server answers with one letter.
+     */
     private void requests(DataInputStream in, DataOutputStream out) throws IOException {
         boolean greeted = false;
         while (true) {
             int type = greeted ? in.readUnsignedByte() : UNTYPED;
-            // Counted before it is passed on: the answer may be there before this thread goes on.
+            // Count before forwarding, because the response may arrive before this thread continues.
             if (type == SYNC || type == QUERY) {
                 roundTrips.incrementAndGet();
             }

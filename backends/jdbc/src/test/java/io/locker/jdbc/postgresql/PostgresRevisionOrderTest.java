@@ -27,8 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The revisions of one lock grow in the order in which its writes can be seen, whether a write inserts, updates or
- * makes anew what was removed.
+ * Tests that the revisions of one lock increase in the order in which its writes become visible, whether a write
+ * inserts, updates or re-creates the row.
  */
 final class PostgresRevisionOrderTest {
     private static final LockName NAME = new LockName("revisionorder/42");
@@ -36,7 +36,7 @@ final class PostgresRevisionOrderTest {
     private static final int THREADS = 8;
     private static final Duration LENGTH = Duration.ofSeconds(2);
 
-    /** Fewer writes show nothing. */
+    /** Fewer writes would prove nothing. */
     private static final int ENOUGH = 100;
 
     private final PostgresTestSchema testSchema = PostgresTestSchema.shared();
@@ -44,7 +44,8 @@ final class PostgresRevisionOrderTest {
     private final List<StoreBackend> clients = new ArrayList<>();
 
     /**
-     * A trigger notes each write while its transaction owns the lock, and numbers it; such numbers follow the commits.
+     * Installs a trigger that numbers each write while its transaction owns the lock, so the numbers follow the commit
+     * order.
      */
     @BeforeEach
     void noteEveryWrite() {
@@ -67,11 +68,13 @@ final class PostgresRevisionOrderTest {
     }
 
     private interface Move {
-        /** Does one thing to the lock, and says whether it wrote a document. */
+        /** Performs one operation on the lock, and returns whether it wrote a document. */
         boolean by(StoreBackend client, int thread);
     }
 
-    /** Does it all the time, and more than a number of times; returns how often a document was written. */
+    /**
+     * Repeats an operation continuously, more than the given number of times; returns how many documents were written.
+     */
     private int hammer(int moreThan, Move move) throws Exception {
         AtomicBoolean ending = new AtomicBoolean();
         AtomicInteger written = new AtomicInteger();
@@ -114,7 +117,7 @@ final class PostgresRevisionOrderTest {
     }
 
     @Test
-    void revisionsGrowWhereTheLockIsMadeAnewEachTime() throws Exception {
+    void revisionsIncreaseWhenTheLockIsRecreatedEachTime() throws Exception {
         assertInOrder(hammer(ENOUGH, (client, thread) -> {
             SwapResult made = swap(client, 0, "made by " + thread);
             if (made.applied()) {
@@ -126,7 +129,7 @@ final class PostgresRevisionOrderTest {
     }
 
     @Test
-    void revisionsGrowWhereTheLockIsUpdated() throws Exception {
+    void revisionsIncreaseWhenTheLockIsUpdated() throws Exception {
         assertInOrder(hammer(ENOUGH, (client, thread) -> {
             SwapResult written = swap(client, client.read(NAME).revision(), "written by " + thread);
             return written.applied();
@@ -134,7 +137,7 @@ final class PostgresRevisionOrderTest {
     }
 
     @Test
-    void revisionsGrowWhereEverythingIsMixed() throws Exception {
+    void revisionsIncreaseWhenAllKindsOfWriteAreMixed() throws Exception {
         assertInOrder(hammer(ENOUGH, (client, thread) -> {
             if (thread % 4 == 0) {
                 client.post(NAME, List.of("claim of " + thread), Set.of());
@@ -150,9 +153,9 @@ final class PostgresRevisionOrderTest {
         }));
     }
 
-    /** That the trigger would notice. */
+    /** Proves that the trigger would detect a wrong order. */
     @Test
-    void withoutTurnsTheOrderIsLost() throws Exception {
+    void withoutTheAdvisoryLockTheOrderIsLost() throws Exception {
         testSchema.run(
                 "create or replace function SCHEMA.locker_take_turn(lock_name text, alone boolean, patience integer)"
                         + " returns void language sql as ''");

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who may come in, over what kind of connection, and what is told of it. */
+/** Tests authentication and TLS, and their error messages. */
 @Tag("ci")
 final class PostgresSecurityTest {
     private static final String SECRET = "s3cr3t";
@@ -74,7 +74,7 @@ final class PostgresSecurityTest {
         }
 
         @Test
-        void thatAreWrongAreNotTold() {
+        void aWrongPasswordIsRefusedAndNotPrinted() {
             String wrong = testSchema.address().replace("postgres@", "me:" + SECRET + "@");
             Await.until(
                     "the server asks",
@@ -91,7 +91,7 @@ final class PostgresSecurityTest {
         }
 
         @Test
-        void inAFileAreReadAgainAtEachConnect() throws Exception {
+        void aPasswordFileIsReadAgainAtEachConnect() throws Exception {
             Path file = Files.writeString(folder.resolve("password"), "right\n");
             try (StoreBackend store = PostgresTestSchema.open(
                     testSchema.address("passwordFile=" + file).replace("postgres@", "me@"), Await.SOON)) {
@@ -105,7 +105,7 @@ final class PostgresSecurityTest {
         }
 
         @Test
-        void fromASupplierReplaceTheOneInTheAddress() throws Exception {
+        void aSuppliedPasswordReplacesTheOneInTheAddress() throws Exception {
             String address = testSchema.address().replace("postgres@", "me:expired@");
             try (Locker locker = Locker.open(address, PostgresTestSchema.PATIENT, () -> "right");
                     Hold hold = locker.lock("orders/42").acquire()) {
@@ -114,7 +114,7 @@ final class PostgresSecurityTest {
         }
 
         @Test
-        void thatAreRightLetIn() throws Exception {
+        void theCorrectPasswordIsAccepted() throws Exception {
             try (Locker locker = Locker.open(testSchema.address().replace("postgres@", "me:right@"));
                     Hold hold = locker.lock("orders/42").acquire()) {
                 assertThat(hold.isValid()).isTrue();
@@ -122,7 +122,7 @@ final class PostgresSecurityTest {
         }
     }
 
-    /** What the address says of TLS reaches the driver. */
+    /** The TLS parameters of the address reach the driver. */
     @Nested
     class Tls {
         private String verifying() {
@@ -130,7 +130,7 @@ final class PostgresSecurityTest {
         }
 
         @Test
-        void locksAreTakenOverIt() throws Exception {
+        void locksAreTakenOverTls() throws Exception {
             certify("san=ip:127.0.0.1");
             try (Locker alice = Locker.open(verifying(), PostgresTestSchema.PATIENT);
                     Locker bob = Locker.open(verifying(), PostgresTestSchema.PATIENT)) {
@@ -168,14 +168,14 @@ final class PostgresSecurityTest {
         }
 
         @Test
-        void ofAnotherHostIsRefused() throws Exception {
+        void aCertificateOfAnotherHostIsRefused() throws Exception {
             certify("san=ip:127.0.0.2");
 
             assertFails(verifying(), BackendUnavailableException.class, "Could not connect to the PostgreSQL server");
         }
 
         @Test
-        void thatNobodyTrustsIsRefused() throws Exception {
+        void anUntrustedCertificateIsRefused() throws Exception {
             certify("san=ip:127.0.0.1");
             Files.copy(folder.resolve("server.crt"), folder.resolve("trusted"));
             certify("san=ip:127.0.0.1");
@@ -207,7 +207,7 @@ final class PostgresSecurityTest {
         }
 
         @Test
-        void whereTheServerHasNoneIsRefused() {
+        void aServerWithoutTlsIsRefused() {
             assertFails(
                     testSchema.address("sslmode=require").replace("postgres@", "postgres:" + SECRET + "@"),
                     BackendUnavailableException.class,

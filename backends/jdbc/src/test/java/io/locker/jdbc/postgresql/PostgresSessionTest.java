@@ -20,7 +20,9 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Sessions live and die by the clock of the server, read when it is their turn. */
+/**
+ * Tests that sessions expire by the server's clock, which a request reads only once it has locked the session's row.
+ */
 final class PostgresSessionTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final Duration REPLACED = Duration.ofSeconds(5);
@@ -81,7 +83,7 @@ final class PostgresSessionTest {
     }
 
     @Test
-    void whoIsFoundAliveAfterAllIsNotBuried() throws Exception {
+    void aSessionRenewedDuringTheCheckIsNotRemoved() throws Exception {
         Duration timeToLive = Duration.ofMillis(200);
         try (StoreBackend store = PostgresTestSchema.open(testSchema.address(), LONG);
                 Connection other = testSchema.connect();
@@ -114,7 +116,7 @@ final class PostgresSessionTest {
                     victim.ask("acquire " + name + " 20000", "held " + name);
                     next.ask("acquire " + name + " 60000", "waiting " + name);
                     awaitWaiter(name);
-                    // A kill at another moment between two heartbeats in each round.
+                    // Each round kills the holder at a different point between two heartbeats.
                     Await.letPass(lease.dividedBy(9).multipliedBy(round));
                     long killed = System.nanoTime();
                     victim.kill();

@@ -44,7 +44,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void ofALanguageDoNotOrderNames() {
+    void theCollationDoesNotAffectTheOrderOfNames() {
         String database = testSchema.schema() + "_icu";
         testSchema.run("create database " + database + " template template0 encoding 'UTF8' locale 'C' locale_provider"
                 + " icu icu_locale 'en'");
@@ -60,7 +60,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void ofANarrowEncodingAreRefused() {
+    void aNarrowEncodingIsRefused() {
         String database = testSchema.schema() + "_latin";
         testSchema.run("create database " + database + " template template0 encoding 'LATIN1' locale 'C'");
         try {
@@ -74,7 +74,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void ofIsolationAreOverridden() {
+    void theDefaultIsolationLevelIsOverridden() {
         String address = testSchema.address("options=-c%20default_transaction_isolation=serializable");
 
         try (StoreBackend store = PostgresTestSchema.open(address, TIMEOUT)) {
@@ -90,7 +90,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void ofALimitOfConnectionsAreTold() {
+    void aConnectionLimitIsReported() {
         testSchema.run("create role " + testSchema.schema() + "_few login connection limit 0");
         try {
             assertFails(
@@ -103,7 +103,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void ofAReadOnlyServerAreTold() {
+    void aReadOnlyServerIsReported() {
         testSchema.open().close();
         try (StoreBackend store =
                 PostgresTestSchema.open(testSchema.address("options=-c%20default_transaction_read_only=on"), TIMEOUT)) {
@@ -115,7 +115,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void ofASearchPathDoNotHideTheTables() throws Exception {
+    void theSearchPathDoesNotHideTheTables() throws Exception {
         testSchema.run("create schema SCHEMA", "create table SCHEMA.pg_class (n int)");
         for (String path : List.of("nowhere", testSchema.schema() + ",pg_catalog", "")) {
             try (Locker locker = Locker.open(
@@ -127,7 +127,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void ofATimeForStatementsEndThoseThatWaitAndNothingElse() throws Exception {
+    void aStatementTimeoutEndsOnlyRequestsThatWait() throws Exception {
         try (StoreBackend store =
                 PostgresTestSchema.open(testSchema.address("options=-c%20statement_timeout=3000"), TIMEOUT)) {
             use(store);
@@ -144,7 +144,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void ofALimitForIdleConnectionsCostNothing() throws Exception {
+    void anIdleSessionTimeoutCausesNoFailure() throws Exception {
         String address = testSchema.address("options=-c%20idle_session_timeout=200");
         try (StoreBackend store = PostgresTestSchema.open(address, TIMEOUT)) {
             store.read(NAME);
@@ -158,7 +158,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void ofAnotherTimeZoneAndStyleDoNotMatter() throws Exception {
+    void theTimeZoneAndDateStyleDoNotMatter() throws Exception {
         String odd = "options=-c%20TimeZone=Pacific/Apia%20-c%20DateStyle=SQL,DMY%20-c%20IntervalStyle=sql_standard"
                 + "%20-c%20extra_float_digits=-15%20-c%20standard_conforming_strings=off";
         try (StoreBackend store = testSchema.open();

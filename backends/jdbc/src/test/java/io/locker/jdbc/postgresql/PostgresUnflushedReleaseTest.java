@@ -41,7 +41,7 @@ final class PostgresUnflushedReleaseTest {
                 .beat(testSchema.look("select id from SCHEMA.locker_session").get(0));
     }
 
-    /** Leaves the tables as a crash does that takes the last commit. */
+    /** Puts the tables into the state that a crash leaves if it loses the last commit. */
     private void releaseAndUndo() throws InterruptedException {
         Hold hold = lock.acquire();
         testSchema.run("create table SCHEMA.disk as select * from SCHEMA.locker_lock");
@@ -64,14 +64,14 @@ final class PostgresUnflushedReleaseTest {
     }
 
     @Test
-    void aClaimThatCameBackGoesWithAHeartbeat() throws Exception {
+    void aHeartbeatRemovesAClaimWhoseReleaseWasUndone() throws Exception {
         releaseAndUndo();
 
         beatUntilFree();
     }
 
     @Test
-    void aClaimThatCameBackIsNotInTheWayOfItsOwnClient() throws Exception {
+    void anUndoneReleaseDoesNotBlockItsOwnClient() throws Exception {
         releaseAndUndo();
 
         lock.tryAcquire().orElseThrow().release();
@@ -92,7 +92,7 @@ final class PostgresUnflushedReleaseTest {
 
     @Test
     @Tag("slow")
-    void aClaimThatAKilledServerBringsBackGoesAndTokensRise() throws Exception {
+    void aClaimRevivedByACrashIsRemovedAndTokensRise() throws Exception {
         try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
             PostgresTestSchema own = PostgresTestSchema.on(server);
             StoreBackend deaf = PostgresTestSchema.open(own.address("listen=false"), LONG);

@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Who shares a request with whom, and what each is told. The swap of "first" hangs until the test lets it go. */
+/** Tests which swaps share a request, and the result of each. The swap of "first" hangs until the test releases it. */
 final class SwapBatcherTest implements SwapBatcher.Sender {
     private static final Duration NEVER = Duration.ofHours(1);
     private static final int ROUNDS = 200;
@@ -96,14 +96,14 @@ final class SwapBatcherTest implements SwapBatcher.Sender {
     }
 
     @Test
-    void aSwapWithoutItsTurnGoesAgainAlone() throws Exception {
+    void aSwapSkippedByItsBatchIsSentAgainAlone() throws Exception {
         allSucceed("blocked", "a");
 
         assertThat(sent).containsExactly("first", "blocked+a", "blocked");
     }
 
     @Test
-    void allGoAloneAfterAFailureThatChangedNothing() throws Exception {
+    void allAreSentAloneAfterAFailureThatChangedNothing() throws Exception {
         duringBatch = () -> {
             throw new BackendUnavailableException("Planted.", null);
         };
@@ -114,7 +114,7 @@ final class SwapBatcherTest implements SwapBatcher.Sender {
     }
 
     @Test
-    void anUnknownOutcomeIsToldToAllAndNothingGoesTwice() throws Exception {
+    void anUnknownOutcomeIsReportedToAllAndNothingIsResent() throws Exception {
         duringBatch = () -> {
             throw new OutcomeUnknownException("Planted.", null);
         };
@@ -126,7 +126,7 @@ final class SwapBatcherTest implements SwapBatcher.Sender {
     }
 
     @Test
-    void aFaultOfTheSendingThreadLeavesNobodyWaiting() throws Exception {
+    void aFailureOfTheSendingThreadLeavesNoCallerWaiting() throws Exception {
         duringBatch = () -> {
             throw new IllegalStateException("Planted.");
         };
@@ -137,7 +137,7 @@ final class SwapBatcherTest implements SwapBatcher.Sender {
     }
 
     @Test
-    void aCrowdThatComesBackAgainAndAgainIsAlwaysServed() throws Exception {
+    void manyCallersThatSwapRepeatedlyAreAllServed() throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             List<Future<?>> callers = IntStream.range(0, 16)
@@ -153,7 +153,7 @@ final class SwapBatcherTest implements SwapBatcher.Sender {
         assertThat(String.join("+", sent).split("\\+", -1)).hasSize(16 * ROUNDS);
     }
 
-    /** With a queue that never goes by time, a lost signal would stop this for ever. */
+    /** The queue has no timeout here, so a lost signal would block this forever. */
     private void swapOften(String name) {
         Swap swap = new Swap(new LockName(name), 0, name, Swap.Taken.NOTHING, Set.of());
         for (int round = 0; round < ROUNDS; round++) {
