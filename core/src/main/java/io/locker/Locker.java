@@ -400,9 +400,9 @@ public final class Locker implements AutoCloseable {
 
     /**
      * Releases all locks, ends the session and closes the backend. Unreleased holds are lost with
-     * {@link Loss.Reason#CLOSED}, and waiting callers get a {@link BackendUnavailableException}. Gives up when the
-     * backend has made no progress for one request timeout. A lock with a minimum hold time stays taken until that time
-     * has elapsed. A second call does nothing.
+     * {@link Loss.Reason#CLOSED}, and waiting callers get a {@link BackendUnavailableException}. Each of the three
+     * steps gives up when the backend has made no progress for one request timeout. A lock with a minimum hold time
+     * stays taken until that time has elapsed. A second call does nothing.
      */
     @Override
     public void close() {

@@ -86,7 +86,8 @@ public interface DistributedLock {
      * it.
      *
      * @return the hold; empty if the lock is held or has waiters (see {@link #inspect()})
-     * @throws BackendUnavailableException if the backend could not be reached; nothing is held
+     * @throws BackendUnavailableException if the backend could not be reached, or did not decide within one request
+     *     timeout; nothing is held
      */
     default Optional<Hold> tryAcquire() {
         return tryAcquire(AcquireOptions.defaults());
@@ -99,7 +100,8 @@ public interface DistributedLock {
      *
      * @param options the options for the hold
      * @return the hold; empty if the lock is held or has waiters
-     * @throws BackendUnavailableException if the backend could not be reached; nothing is held
+     * @throws BackendUnavailableException if the backend could not be reached, or did not decide within one request
+     *     timeout; nothing is held
      * @throws IllegalArgumentException if the options contradict each other or require waiting; to wait, use
      *     {@link #acquire(AcquireOptions)}
      */

@@ -1,12 +1,14 @@
 package io.locker.client;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.driver.BackendAdapter;
+import io.locker.driver.CallDeadline;
 import io.locker.driver.ClaimHandle;
 import io.locker.driver.LockInfoFactory;
 import io.locker.driver.SessionDriver;
@@ -182,6 +184,8 @@ final class AcquireAttempt {
         if (mode == null) {
             return;
         }
+        long now = client.time().nanos();
+        CallDeadline deadline = client.context().deadlineFrom(request.waits() && giveUpAt - now > 0 ? giveUpAt : now);
         ClaimHandle previous = handle.get();
         ClaimHandle sent =
                 adapter.want(request.name(), session, new LockOperation.Acquire(claim, mode), this::onUpdate);
@@ -189,9 +193,22 @@ final class AcquireAttempt {
         if (locked(lifecycle::mustWithdraw)) {
             withdraw();
         } else if (mode == LockOperation.WaitMode.TRY && locked(lifecycle::isFinalTry)) {
-            after(client.requestTimeout().toNanos(), this::abandonIfSilent);
+            endAt(deadline);
         }
-        sent.driver().drive(() -> done.isDone() || (isTicket() && ticketNumber.isDone()));
+        sent.driver().drive(() -> done.isDone() || (isTicket() && ticketNumber.isDone()), deadline::isTooLateToSend);
+        if (!request.waits() && !done.isDone()) {
+            endAt(deadline); // only now, so that a try that this thread completes needs no timer
+        }
+    }
+
+    private void endAt(CallDeadline deadline) {
+        Runnable end = () -> perform(locked(lifecycle::onDeadline));
+        if (deadline.hasPassed()) {
+            end.run();
+        } else {
+            TimeSource.Timer timer = client.time().at(deadline.at(), end);
+            whenDone(Runnable::run, (hold, failure) -> timer.cancel());
+        }
     }
 
     private Claim newClaim(ClaimId id) {
@@ -240,8 +257,9 @@ final class AcquireAttempt {
             case AWAIT_WITHDRAWAL -> after(GRACE, () -> perform(locked(lifecycle::giveUp)));
             case AWAIT_RESPONSE -> {
                 withdraw();
-                after(client.requestTimeout().toNanos(), this::abandonIfSilent);
+                endAt(client.context().deadline());
             }
+            case ABANDON -> abandon();
             case NOT_GRANTED -> done.complete(Optional.empty());
             case CANCELLED ->
                 done.completeExceptionally(new CancellationException("The acquire was cancelled." + nameField()));
@@ -369,13 +387,19 @@ final class AcquireAttempt {
         return request.waitMode() == LockOperation.WaitMode.TICKET;
     }
 
-    private void abandonIfSilent() {
-        if (locked(lifecycle::abandon)) {
+    /** A try fails with the exception that {@code tryAcquire} declares for an outage. Repeating it is safe. */
+    private void abandon() {
+        ClaimHandle sent = handle.get();
+        LockException cause = sent == null ? null : ClaimWaits.recentFailure(client.context(), sent.driver());
+        String message = "The backend did not respond in time; the client will release the lock if it was granted."
+                + nameField()
+                + (cause == null ? "" : " detail=" + cause.getMessage());
+        if (request.waits()) {
             withdraw();
-            failForGood(new OutcomeUnknownException(
-                    "The backend did not respond in time; the client will release the lock if it was granted."
-                            + nameField(),
-                    null));
+            failForGood(new OutcomeUnknownException(message, cause));
+        } else {
+            failForGood(new BackendUnavailableException(message, cause));
+            withdraw();
         }
     }
 
@@ -423,9 +447,9 @@ final class AcquireAttempt {
         return request.name();
     }
 
-    /** Returns the deadline of the wait; empty for a try or an unlimited wait. */
+    /** Returns the end of the wait; empty if the options set no limit. */
     OptionalLong giveUpAt() {
-        return waitsWithLimit() ? OptionalLong.of(giveUpAt) : OptionalLong.empty();
+        return request.options().waitAtMost().isPresent() ? OptionalLong.of(giveUpAt) : OptionalLong.empty();
     }
 
     private boolean waitsWithLimit() {

@@ -62,7 +62,7 @@ final class HoldBreaker {
                 session,
                 new LockOperation.BreakHolds(id, client.holder(), reason, token),
                 (from, told) -> done.complete(told));
-        ClaimUpdate update = ClaimWaits.awaitUpdate(client.context(), done, handle.driver());
+        ClaimUpdate update = ClaimWaits.awaitUpdate(client.context().deadline(), done, handle.driver());
         handle.driver().awaitDelivery(); // the same answer ends this client's own holds
         handle.driver().forget(handle);
         if (update instanceof ClaimUpdate.Failed failed) {

@@ -18,6 +18,7 @@ import io.locker.api.MultiLock;
 import io.locker.api.ReentrantDistributedLock;
 import io.locker.api.ShardGroup;
 import io.locker.driver.BackendAdapter;
+import io.locker.driver.CallDeadline;
 import io.locker.driver.ClientContext;
 import io.locker.driver.ClientSettings;
 import io.locker.driver.ClientThreads;
@@ -454,10 +455,10 @@ public final class LockClient implements AutoCloseable {
         }
         keptLocks.close();
         pollingAttempts.forEach(AcquireAttempt::endWithClient);
-        long closeBy = time().nanos() + requestTimeout().toNanos();
+        CallDeadline releaseBy = context.deadline();
         MergePointRegistry merging = mergePoints.get();
         if (merging != null) {
-            merging.close(closeBy);
+            merging.close(releaseBy.at());
         }
         List<SessionDriver> open = sessions.close();
         List<ClientHold> holds = open.stream().flatMap(ClientHold::of).toList();
@@ -468,9 +469,10 @@ public final class LockClient implements AutoCloseable {
         List<ClientHold> lingering =
                 holds.stream().filter(hold -> hold.lingerMicros() > 0).toList();
         lingering.forEach(hold -> hold.handle().release(hold.lingerMicros()));
-        open.forEach(session -> session.adapter().leave(session, closeBy));
-        lingering.forEach(hold -> hold.handle().awaitEnd(closeBy, time()));
+        open.forEach(session -> session.adapter().leave(session, releaseBy.at()));
+        lingering.forEach(hold -> hold.handle().awaitEnd(releaseBy));
         open.forEach(session -> session.adapter().sessionEnded(session, LockClient::closedMeanwhile));
+        CallDeadline closeBy = context.deadline();
         open.forEach(session -> session.close(closeBy));
         threads().close();
         router.close();

@@ -1,5 +1,6 @@
 package io.locker.driver;
 
+import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
@@ -63,7 +64,10 @@ final class BatchPoller {
             for (; done < round.size(); done += BATCH_SIZE) {
                 read(batch(round, done), dead);
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
+            if (!(e instanceof LockException)) {
+                LockException unused = client.bugs().unavailable("ReadAll", e);
+            }
             // Each driver polls by itself, and so encounters the failure if it affects its lock.
             round.subList(done, round.size()).forEach(poll -> poll.driver.onBatchPoll(null, 0));
         } finally {

@@ -1,10 +1,12 @@
 package io.locker.driver;
 
+import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.Claim;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Executes the operations on a claim, on the threads that submit them. */
 public interface ClaimDriver {
@@ -29,7 +31,16 @@ public interface ClaimDriver {
      * Sends requests on this thread until none is left, another thread takes over, or {@code satisfied} returns true.
      * Any remaining requests are sent on another thread.
      */
-    void drive(BooleanSupplier satisfied);
+    default void drive(BooleanSupplier satisfied) {
+        drive(satisfied, () -> false);
+    }
+
+    /** Does the same, but begins no request on this thread once {@code late} returns true. */
+    void drive(BooleanSupplier satisfied, BooleanSupplier late);
+
+    /** Returns the last failure of a request since the given time, to explain a timeout; null if there was none. */
+    @Nullable
+    LockException failureSince(long time);
 
     /** Sends the pending requests on another thread. */
     void driveLater();

@@ -5,7 +5,6 @@ import io.locker.api.Loss;
 import io.locker.protocol.ClaimPhase;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
-import io.locker.spi.TimeSource;
 import io.locker.statemachine.ClaimId;
 import java.util.Objects;
 import java.util.Optional;
@@ -145,9 +144,9 @@ public final class ClaimHandle {
     }
 
     /** Sends the queued operations, and waits until the claim ends or the deadline passes. */
-    public void awaitEnd(long giveUpAt, TimeSource time) {
-        driver.drive(() -> end.isDone() || time.nanos() - giveUpAt >= 0);
-        boolean unused = time.await(giveUpAt, end);
+    public void awaitEnd(CallDeadline deadline) {
+        driver.drive(end::isDone, deadline::isTooLateToSend);
+        boolean unused = deadline.await(end);
     }
 
     /**

@@ -16,6 +16,7 @@ public final class ClientContext {
     private final Capabilities capabilities;
     private final ClientThreads threads = new ClientThreads();
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final BackendBugReporter bugs = new BackendBugReporter(this);
 
     /** Creates the context of an open client. Starts no thread. */
     public ClientContext(ClientSettings settings, Capabilities capabilities) {
@@ -39,6 +40,20 @@ public final class ClientContext {
 
     public Duration requestTimeout() {
         return settings.requestTimeout();
+    }
+
+    /** Returns the deadline of a call that begins now. */
+    public CallDeadline deadline() {
+        return deadlineFrom(time().nanos());
+    }
+
+    /** Returns the deadline that is one request timeout after the given time. */
+    public CallDeadline deadlineFrom(long start) {
+        return new CallDeadline(time(), start, requestTimeout().toNanos());
+    }
+
+    BackendBugReporter bugs() {
+        return bugs;
     }
 
     /** Returns the name of the client, as shown to other clients. */

@@ -84,6 +84,8 @@ final class DeadSessionCleanup {
         } catch (LockException | UnreadableDataException e) {
             // A read-only user can still inspect locks. Other operations report the store's failures.
             Objects.requireNonNull(e);
+        } catch (RuntimeException | Error e) {
+            LockException unused = client.bugs().unavailable("CleanUp", e);
         } finally {
             checking.set(false);
         }
@@ -138,6 +140,9 @@ final class DeadSessionCleanup {
             after = page.size() < PAGE ? "" : page.get(page.size() - 1).value();
             found = clear(page);
         } catch (LockException | UnreadableDataException e) {
+            after = "";
+        } catch (RuntimeException | Error e) {
+            LockException unused = client.bugs().unavailable("CleanUp", e);
             after = "";
         }
         again(found ? NO_PAUSE : PAUSE);

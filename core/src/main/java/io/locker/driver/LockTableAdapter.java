@@ -39,6 +39,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
     private boolean closed;
     private TimeSource.@Nullable Timer timer;
     private long timerAt;
+    private volatile @Nullable RequestFailure lastFailure;
 
     LockTableAdapter(ClientContext client) {
         this.client = client;
@@ -96,6 +97,16 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
      */
     final boolean awaitHeartbeat(CompletableFuture<?> response, long deadline, long timeout) {
         return time.await(deadline, response) || time.await(guarded(this::respondedAt) + timeout, response);
+    }
+
+    /** Records the failure of a request, which explains the timeouts that follow. */
+    final void recordFailure(LockException why) {
+        lastFailure = new RequestFailure(why, now());
+    }
+
+    @Override
+    public final @Nullable LockException failureSince(long since) {
+        return RequestFailure.since(lastFailure, since);
     }
 
     /** Logs a failure of background work, which no caller may see, at a bounded rate. */
@@ -229,7 +240,7 @@ abstract class LockTableAdapter implements BackendAdapter, ClaimDriver {
         try {
             take(handle.name(), operation);
         } catch (RuntimeException e) {
-            LockException why = new BackendUnavailableException("The client failed with an unexpected error.", e);
+            LockException why = client.bugs().unavailable(operation.getClass().getSimpleName(), e);
             if (handle.take(new ClaimUpdate.Failed(operation.id(), why))) {
                 handles.remove(operation.id());
             }

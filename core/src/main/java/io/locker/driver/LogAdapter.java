@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.BackendBugException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
@@ -97,14 +98,14 @@ final class LogAdapter extends LockTableAdapter {
 
     @Override
     void work() {
-        feed.pump(true);
+        feed.pump(true, () -> false);
         drive(() -> false);
     }
 
     @Override
-    public void drive(BooleanSupplier satisfied) {
-        feed.pump(false);
-        while (!satisfied.getAsBoolean()) {
+    public void drive(BooleanSupplier satisfied, BooleanSupplier late) {
+        feed.pump(false, late);
+        while (!satisfied.getAsBoolean() && !late.getAsBoolean()) {
             String entry = with(one -> isClosed() ? null : one.nextAppend(now()));
             if (entry == null) {
                 break;
@@ -123,12 +124,13 @@ final class LogAdapter extends LockTableAdapter {
             });
         } catch (LockException e) {
             appendFailed(e);
-        } catch (RuntimeException e) {
-            appendFailed(new OutcomeUnknownException("The backend failed with an unexpected error.", e));
+        } catch (RuntimeException | Error e) {
+            appendFailed(client().bugs().unknownOutcome("Append", e));
         }
     }
 
     private void appendFailed(LockException why) {
+        recordFailure(why);
         with(one -> {
             one.appendFailed(why, now());
             return why;
@@ -150,54 +152,78 @@ final class LogAdapter extends LockTableAdapter {
     @Override
     BackendResponse exchange(BackendRequest request, SessionDriver session, Duration timeout) {
         BackendResponse response = request instanceof BackendRequest.Heartbeat
-                ? ask(one -> one.ask(request), now() + timeout.toNanos(), true)
+                ? heartbeat(request, timeout.toNanos())
                 : question(one -> one.ask(request));
         return response != null ? response : new BackendResponse.Failed(tooLate());
     }
 
-    /** Sends a request, and waits for at most the request timeout; returns null if no response arrived. */
+    /** A request that the participant has accepted, and the future of its response. */
+    private record Question(long ticket, CompletableFuture<BackendResponse> answer) {}
+
+    /**
+     * Sends a request, and waits for at most the request timeout; returns null if no response arrived. Joining the log
+     * takes several requests, so the timeout begins after them.
+     */
     private @Nullable BackendResponse question(ToLongFunction<LogParticipant> asks) {
-        long deadline = now() + client().requestTimeout().toNanos();
+        CallDeadline deadline = client().deadline();
+        boolean joins = with(LogParticipant::progress).phase() != LogParticipant.Phase.SERVING;
+        long timeout = client().requestTimeout().toNanos();
         while (true) {
             int before = discards.get();
-            BackendResponse response = ask(asks, deadline, false);
+            Question question = submit(asks);
+            drive(question.answer::isDone, joins ? () -> false : deadline::isTooLateToSend);
+            boolean answered = (joins ? client().deadline() : deadline).await(question.answer);
+            BackendResponse response = conclude(question, answered, deadline.at(), timeout);
             // A heartbeat with a shorter timeout may have discarded the connection. That must not cut this wait short.
-            if (!(response instanceof BackendResponse.Failed) || discards.get() == before || now() - deadline >= 0) {
+            if (!(response instanceof BackendResponse.Failed failed)
+                    || discards.get() == before
+                    || deadline.hasPassed()
+                    || BackendBugException.isCauseOf(failed.why())) {
                 return response;
             }
+            joins = false;
         }
     }
 
-    /** A heartbeat leaves the I/O to another thread, so that its own thread can abort that I/O at the deadline. */
-    private @Nullable BackendResponse ask(ToLongFunction<LogParticipant> asks, long deadline, boolean heartbeat) {
-        long timeout = deadline - now();
-        CompletableFuture<BackendResponse> answer = new CompletableFuture<>();
-        long ticket = with(one -> {
+    /** Leaves the I/O to another thread, so that this one can abort that I/O at the deadline. */
+    private @Nullable BackendResponse heartbeat(BackendRequest request, long timeout) {
+        long deadline = now() + timeout;
+        Question question = submit(one -> one.ask(request));
+        client().threads().heartbeat(() -> drive(question.answer::isDone));
+        return conclude(question, awaitHeartbeat(question.answer, deadline, timeout), deadline, timeout);
+    }
+
+    private Question submit(ToLongFunction<LogParticipant> asks) {
+        return with(one -> {
             one.restartIfStopped(now());
-            long drawn = asks.applyAsLong(one);
-            questions.put(drawn, answer);
-            return drawn;
+            Question question = new Question(asks.applyAsLong(one), new CompletableFuture<>());
+            questions.put(question.ticket, question.answer);
+            return question;
         });
-        if (heartbeat) {
-            client().threads().heartbeat(() -> drive(answer::isDone));
-        } else {
-            drive(answer::isDone);
-        }
-        // Joining a log can take several requests, so the wait for the entry has a timeout of its own.
-        boolean answered =
-                heartbeat ? awaitHeartbeat(answer, deadline, timeout) : time().await(now() + timeout, answer);
-        if (!answered || (answer.join() instanceof BackendResponse.Failed && now() - deadline >= 0)) {
-            discards.incrementAndGet();
-            log.discardSilentConnections(Duration.ofNanos(timeout / 2));
+    }
+
+    /** Ends the wait for a response, and discards silent connections if it has timed out. */
+    private @Nullable BackendResponse conclude(Question question, boolean answered, long deadline, long timeout) {
+        if (!answered || (question.answer.join() instanceof BackendResponse.Failed && now() - deadline >= 0)) {
+            discardSilentConnections(Duration.ofNanos(timeout / 2));
         }
         if (answered) {
-            return answer.join();
+            return question.answer.join();
         }
         boolean unsent = with(one -> {
-            questions.remove(ticket);
-            return !one.abandon(ticket);
+            questions.remove(question.ticket);
+            return !one.abandon(question.ticket);
         });
         return unsent ? new BackendResponse.Failed(notReady()) : null;
+    }
+
+    private void discardSilentConnections(Duration silence) {
+        discards.incrementAndGet();
+        try {
+            log.discardSilentConnections(silence);
+        } catch (RuntimeException | Error e) {
+            recordFailure(client().bugs().unavailable("DiscardSilentConnections", e));
+        }
     }
 
     private BackendUnavailableException notReady() {

@@ -2,6 +2,7 @@ package io.locker.driver;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
+import io.locker.internal.BackendBugException;
 import io.locker.internal.LogThrottle;
 import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Entry;
@@ -17,8 +18,10 @@ import io.locker.tableclient.ReplicaIoRequest.Follow;
 import io.locker.tableclient.ReplicaIoRequest.LoadSnapshot;
 import io.locker.tableclient.ReplicaIoRequest.SaveSnapshot;
 import java.lang.System.Logger.Level;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Brings the entries of a log to a {@link LogAdapter}: joins, follows, follows anew, and saves snapshots. */
@@ -46,12 +49,17 @@ final class LogFollower {
         return hasReceivedEntry;
     }
 
-    /** Performs the log I/O other than appends on this thread; saves snapshots only if {@code saves} is true. */
-    void pump(boolean saves) {
-        ReplicaIoRequest task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
-        while (task != null) {
+    /**
+     * Performs the log I/O other than appends on this thread, until {@code late} returns true. Saves snapshots only if
+     * {@code saves} is true.
+     */
+    void pump(boolean saves, BooleanSupplier late) {
+        while (!late.getAsBoolean()) {
+            ReplicaIoRequest task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
+            if (task == null) {
+                return;
+            }
             run(task);
-            task = adapter.with(participant -> participant.nextTask(saves, adapter.now()));
         }
     }
 
@@ -67,8 +75,8 @@ final class LogFollower {
             }
         } catch (LockException e) {
             failed(task, e);
-        } catch (RuntimeException e) {
-            failed(task, new BackendUnavailableException("The backend failed with an unexpected error.", e));
+        } catch (RuntimeException | Error e) {
+            failed(task, adapter.client().bugs().unavailable(task.getClass().getSimpleName(), e));
         }
     }
 
@@ -84,6 +92,7 @@ final class LogFollower {
     }
 
     private void failed(ReplicaIoRequest task, LockException why) {
+        adapter.recordFailure(why);
         if (hasFollowed) {
             adapter.warn(
                     task instanceof SaveSnapshot
@@ -147,6 +156,10 @@ final class LogFollower {
 
         @Override
         public void ended(BackendUnavailableException why) {
+            if (why.getCause() instanceof BackendBugException marker) {
+                Throwable bug = Objects.requireNonNull(marker.getCause());
+                adapter.recordFailure(adapter.client().bugs().unavailable("Deliver", bug));
+            }
             tell(participant -> participant.unfollowed(adapter.now()));
             adapter.rest();
         }

@@ -6,6 +6,7 @@ import io.locker.api.LockInfo;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.BackendBugException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +122,7 @@ final class ServiceAdapter extends LockTableAdapter {
 
     /** Sends, and leaves it to other threads to open a connection if there is none. */
     @Override
-    public void drive(BooleanSupplier satisfied) {
+    public void drive(BooleanSupplier satisfied, BooleanSupplier late) {
         send();
     }
 
@@ -164,6 +166,10 @@ final class ServiceAdapter extends LockTableAdapter {
             try {
                 batch.connection().send(batch.calls());
                 goesOn = rounds < MOST_ROUNDS;
+            } catch (RuntimeException | Error e) {
+                ServiceConnector.ServiceConnection used = batch.connection();
+                LockException bug = client().bugs().unknownOutcome("Send", e);
+                hangUpIf(() -> present != null && used.equals(present.connection), () -> bug);
             } finally {
                 boolean more = goesOn;
                 batch = guarded(() -> {
@@ -199,8 +205,8 @@ final class ServiceAdapter extends LockTableAdapter {
         } catch (LockException e) {
             ended(e);
             return;
-        } catch (RuntimeException e) {
-            ended(new BackendUnavailableException("The backend failed with an unexpected error.", e));
+        } catch (RuntimeException | Error e) {
+            ended(client().bugs().unavailable("Connect", e));
             return;
         }
         if (!guarded(() -> begins(listener, connection))) {
@@ -210,6 +216,7 @@ final class ServiceAdapter extends LockTableAdapter {
     }
 
     private void ended(LockException why) {
+        recordFailure(why);
         warn("The client cannot reconnect to the lock server.", why);
         guarded(() -> {
             serviceClient.ended(why, now());
@@ -232,13 +239,19 @@ final class ServiceAdapter extends LockTableAdapter {
 
     /** Closes a connection on which answers are missing. */
     private void hangUpIf(BooleanSupplier isSilent) {
+        hangUpIf(isSilent, () -> new OutcomeUnknownException("The lock server did not respond in time.", null));
+    }
+
+    private void hangUpIf(BooleanSupplier isBroken, Supplier<LockException> reason) {
         ConnectionListener silent = guarded(() -> {
             ConnectionListener listener = present;
-            if (listener == null || !isSilent.getAsBoolean()) {
+            if (listener == null || !isBroken.getAsBoolean()) {
                 return null;
             }
             present = null;
-            serviceClient.ended(new OutcomeUnknownException("The lock server did not respond in time.", null), now());
+            LockException why = reason.get();
+            recordFailure(why);
+            serviceClient.ended(why, now());
             return listener;
         });
         if (silent != null) {
@@ -305,8 +318,16 @@ final class ServiceAdapter extends LockTableAdapter {
             }
             return serviceClient.isConnected();
         });
-        if (!connected) {
-            connect();
+        if (connected) {
+            return;
+        }
+        long start = now();
+        connect();
+        // A quick failure is retried by the request that follows. After a slow one, that request has no time left.
+        LockException failure = failureSince(start);
+        if (failure != null
+                && (client().deadlineFrom(start).isTooLateToSend() || BackendBugException.isCauseOf(failure))) {
+            throw new BackendUnavailableException(String.valueOf(failure.getMessage()), failure);
         }
     }
 

@@ -303,7 +303,23 @@ public final class SessionDriver {
      * awaits its response closes the session. If the backend cannot be reached in time, the session ends when its lease
      * expires.
      */
-    public void close(long giveUpAt) {
+    public void close(CallDeadline closeBy) {
+        markClosed();
+        if (closeBy.isTooLateToSend()) {
+            notice();
+        } else {
+            drive();
+        }
+        boolean unused = closeBy.await(ended);
+    }
+
+    /** Ends an idle session, without waiting for a heartbeat that is in flight. */
+    void closeIdle() {
+        markClosed();
+        drive();
+    }
+
+    private void markClosed() {
         guard.lock();
         try {
             keeper.close(time.nanos());
@@ -314,7 +330,5 @@ public final class SessionDriver {
         for (HoldListener hold : holds) {
             hold.lose(Loss.Reason.CLOSED, "");
         }
-        drive();
-        boolean unused = time.await(giveUpAt, ended);
     }
 }

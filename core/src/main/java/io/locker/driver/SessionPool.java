@@ -147,7 +147,7 @@ public final class SessionPool {
             guard.unlock();
         }
         for (SessionDriver session : idle) {
-            session.close(client.time().nanos());
+            session.closeIdle();
             session.adapter()
                     .sessionEnded(
                             session,

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -162,17 +163,19 @@ final class StoreAdapter implements BackendAdapter {
             return answer(request, listener);
         } catch (BackendUnavailableException | OutcomeUnknownException | NotPermittedException e) {
             return new BackendResponse.Failed(e);
-        } catch (RuntimeException e) {
-            return new BackendResponse.Failed(unexpected(request, e));
+        } catch (RuntimeException | Error e) {
+            return new BackendResponse.Failed(
+                    client.bugs().unknownOutcome(request.getClass().getSimpleName(), e));
         }
     }
 
     private BackendResponse answer(BackendRequest request, WakeListener listener) {
         if (request instanceof BackendRequest.Read read) {
-            return new BackendResponse.CurrentRecord(store.read(read.name()));
+            return new BackendResponse.CurrentRecord(Objects.requireNonNull(store.read(read.name())));
         }
         if (request instanceof BackendRequest.Post post) {
-            return new BackendResponse.CurrentRecord(store.post(post.name(), post.requests(), post.wake()));
+            return new BackendResponse.CurrentRecord(
+                    Objects.requireNonNull(store.post(post.name(), post.requests(), post.wake())));
         }
         if (request instanceof BackendRequest.Write write) {
             UncontendedRelease release = write.release();
@@ -183,7 +186,8 @@ final class StoreAdapter implements BackendAdapter {
             return new BackendResponse.Written(result);
         }
         if (request instanceof BackendRequest.FindDeadSessions bury) {
-            return new BackendResponse.DeadSessions(store.sessions().bury(bury.suspects()));
+            return new BackendResponse.DeadSessions(
+                    Objects.requireNonNull(store.sessions().bury(bury.suspects())));
         }
         if (request instanceof BackendRequest.Heartbeat beat) {
             return new BackendResponse.Alive(store.sessions().beat(beat.session(), beat.timeout()));
@@ -194,14 +198,6 @@ final class StoreAdapter implements BackendAdapter {
         }
         store.sessions().close(((BackendRequest.CloseSession) request).session());
         return new BackendResponse.Alive(false);
-    }
-
-    /** Any other exception indicates a bug in the backend, so the outcome is unknown. */
-    private static LockException unexpected(BackendRequest request, RuntimeException e) {
-        return new OutcomeUnknownException(
-                "The backend failed with an unexpected error. request="
-                        + request.getClass().getSimpleName() + " fault=" + e,
-                e);
     }
 
     /** Hands the wake-ups for a session to the lock clients. */
@@ -328,7 +324,7 @@ final class StoreAdapter implements BackendAdapter {
     @Override
     public List<LockName> names(String prefix, String after, int limit) {
         suspender.markUsed();
-        return store.names(prefix, after, limit);
+        return client.bugs().call("Names", () -> store.names(prefix, after, limit));
     }
 
     DecodedRecord look(LockName name) {
@@ -349,7 +345,8 @@ final class StoreAdapter implements BackendAdapter {
     List<LockStatus> statusOf(List<LockName> names) {
         BiFunction<LockName, LockRecord, LockInfo> decoder =
                 (name, record) -> LockInfoFactory.of(DecodedRecord.of(name, record, Set.of(), lockSettings.limits()));
-        return new LivenessCheck(store.sessions(), some -> readAll(some, decoder)).statusOf(names);
+        LivenessCheck check = new LivenessCheck(store.sessions(), some -> readAll(some, decoder));
+        return client.bugs().call("FindDeadSessions", () -> check.statusOf(names));
     }
 
     private List<LockInfo> readAll(List<LockName> names, BiFunction<LockName, LockRecord, LockInfo> decoder) {
@@ -376,13 +373,12 @@ final class StoreAdapter implements BackendAdapter {
         try {
             return read.get();
         } catch (UnreadableDataException e) {
-            throw new BackendUnavailableException(
+            throw BackendUnavailableException.lasting(
                     "The store holds data that this version cannot read as a lock. name=" + name.value(), e);
         } catch (LockException e) {
             throw e;
-        } catch (RuntimeException e) {
-            throw new BackendUnavailableException(
-                    "The backend failed with an unexpected error. name=" + name.value(), e);
+        } catch (RuntimeException | Error e) {
+            throw client.bugs().unavailable("Read", e);
         }
     }
 
@@ -394,13 +390,17 @@ final class StoreAdapter implements BackendAdapter {
                 driver.leave(session, extendedByProgress(giveUpAt));
             }
         };
-        CompletableFuture<?>[] others =
-                new CompletableFuture<?>[Math.min(MOST_THREADS, remaining.size() / LOCKS_PER_THREAD)];
-        for (int i = 0; i < others.length; i++) {
-            others[i] = CompletableFuture.runAsync(release, client.threads().workers());
+        // The caller only waits, because it could not abandon a request of its own at the deadline.
+        int threads = Math.min(MOST_THREADS, (remaining.size() + LOCKS_PER_THREAD - 1) / LOCKS_PER_THREAD);
+        CompletableFuture<?>[] workers = new CompletableFuture<?>[threads];
+        for (int i = 0; i < workers.length; i++) {
+            workers[i] = CompletableFuture.runAsync(release, client.threads().workers());
         }
-        release.run();
-        boolean unused = client.time().await(extendedByProgress(giveUpAt), CompletableFuture.allOf(others));
+        CompletableFuture<?> released = CompletableFuture.allOf(workers);
+        long deadline = extendedByProgress(giveUpAt);
+        while (!client.time().await(deadline, released) && extendedByProgress(giveUpAt) != deadline) {
+            deadline = extendedByProgress(giveUpAt);
+        }
     }
 
     /** A closing client continues while the store applies its releases, however many there are. */

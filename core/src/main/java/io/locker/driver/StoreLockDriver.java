@@ -58,6 +58,7 @@ final class StoreLockDriver implements ClaimDriver {
     private TimeSource.@Nullable Timer timer;
     private long timerAt;
     private long recordReadAt;
+    private volatile @Nullable RequestFailure lastFailure;
 
     StoreLockDriver(StoreAdapter adapter, LockName name) {
         this.adapter = adapter;
@@ -211,10 +212,10 @@ final class StoreLockDriver implements ClaimDriver {
      * afterwards.
      */
     @Override
-    public void drive(BooleanSupplier satisfied) {
+    public void drive(BooleanSupplier satisfied, BooleanSupplier late) {
         boolean canGrant = false;
         while (true) {
-            if (!canGrant && satisfied.getAsBoolean()) {
+            if ((!canGrant && satisfied.getAsBoolean()) || late.getAsBoolean()) {
                 if (hasWork()) {
                     driveLater();
                 }
@@ -226,6 +227,11 @@ final class StoreLockDriver implements ClaimDriver {
             }
             canGrant = onResponse(adapter.send(request, NO_LISTENER)) && !canGrant;
         }
+    }
+
+    @Override
+    public @Nullable LockException failureSince(long since) {
+        return RequestFailure.since(lastFailure, since);
     }
 
     private boolean hasWork() {
@@ -298,6 +304,9 @@ final class StoreLockDriver implements ClaimDriver {
             if (answered != null) {
                 answered.complete(true);
                 answered = null;
+            }
+            if (response instanceof BackendResponse.Failed failed) {
+                lastFailure = new RequestFailure(failed.why(), time.nanos());
             }
             lockClient.answer(response, time.nanos());
             if (response instanceof BackendResponse.CurrentRecord || response instanceof BackendResponse.Written) {

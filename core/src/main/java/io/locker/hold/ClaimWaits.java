@@ -1,7 +1,9 @@
 package io.locker.hold;
 
+import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockTimeoutException;
+import io.locker.driver.CallDeadline;
 import io.locker.driver.ClaimDriver;
 import io.locker.driver.ClientContext;
 import io.locker.driver.ClientThreads;
@@ -61,12 +63,17 @@ public final class ClaimWaits {
         }
     }
 
-    /** Waits uninterruptibly for an update, for at most the request timeout; returns null on timeout. */
+    /** Sends the pending requests, and waits uninterruptibly for an update; returns null at the deadline. */
     public static @Nullable ClaimUpdate awaitUpdate(
-            ClientContext client, CompletableFuture<ClaimUpdate> pending, ClaimDriver claimDriver) {
-        claimDriver.drive(pending::isDone);
-        long giveUpAt = client.time().nanos() + client.requestTimeout().toNanos();
-        return client.time().await(giveUpAt, pending) ? pending.join() : null;
+            CallDeadline deadline, CompletableFuture<ClaimUpdate> pending, ClaimDriver claimDriver) {
+        claimDriver.drive(pending::isDone, deadline::isTooLateToSend);
+        return deadline.await(pending) ? pending.join() : null;
+    }
+
+    /** Returns the failure that explains why a call has just timed out; null if no request has failed meanwhile. */
+    public static @Nullable LockException recentFailure(ClientContext client, ClaimDriver claimDriver) {
+        return claimDriver.failureSince(
+                client.time().nanos() - client.requestTimeout().toNanos());
     }
 
     /** Returns a future of the update, which completes with null after the request timeout. */

@@ -361,10 +361,10 @@ public final class ClientHold implements HoldListener {
     }
 
     Release release() {
-        endBy(Runnable::run);
+        endBy(unsent -> {});
         return state.get() == State.LOST
                 ? Release.ALREADY_LOST
-                : released(ClaimWaits.awaitUpdate(client, handle.end(), handle.driver()));
+                : released(ClaimWaits.awaitUpdate(client.deadline(), handle.end(), handle.driver()));
     }
 
     CompletableFuture<Release> releaseAsync() {
@@ -395,7 +395,7 @@ public final class ClientHold implements HoldListener {
             throw new OutcomeUnknownException(
                     "The backend did not respond to the release in time; the client will retry in the background. "
                             + fields(),
-                    null);
+                    ClaimWaits.recentFailure(client, handle.driver()));
         }
         if (update instanceof ClaimUpdate.Released released && released.found()) {
             handle.holdEnded(this, null);

@@ -1,7 +1,9 @@
 package io.locker.hold;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.DurationText;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.driver.CallDeadline;
 import io.locker.driver.ClientContext;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
@@ -61,9 +63,15 @@ public final class HoldChangeSender {
 
     /** Sends an operation that does not wait for the lock, and waits for the response. */
     public ClaimUpdate answerTo(LockOperation operation) {
-        ClaimUpdate update = sendAndAwait(operation);
+        return answerTo(operation, client.deadline());
+    }
+
+    ClaimUpdate answerTo(LockOperation operation, CallDeadline deadline) {
+        ClaimUpdate update = sendAndAwait(operation, deadline);
         if (update == null) {
-            throw new OutcomeUnknownException("The backend did not respond in time. " + hold.fields(), null);
+            throw new OutcomeUnknownException(
+                    "The backend did not respond in time. " + hold.fields(),
+                    ClaimWaits.recentFailure(client, hold.handle().driver()));
         }
         if (update instanceof ClaimUpdate.Failed failed) {
             throw LockFailureTranslator.about(hold.fields(), failed.why());
@@ -78,11 +86,16 @@ public final class HoldChangeSender {
     }
 
     /** Sends one change at a time, because responses do not identify their request. */
-    private @Nullable ClaimUpdate sendAndAwait(LockOperation operation) {
-        changing.lock();
+    private @Nullable ClaimUpdate sendAndAwait(LockOperation operation, CallDeadline deadline) {
+        if (!client.time().take(deadline.at(), changing)) {
+            throw new BackendUnavailableException(
+                    "The change was not sent in time, because an earlier one is still awaiting its response. "
+                            + hold.fields(),
+                    null);
+        }
         try {
             return ClaimWaits.awaitUpdate(
-                    client, change(operation), hold.handle().driver());
+                    deadline, change(operation), hold.handle().driver());
         } finally {
             changing.unlock();
         }

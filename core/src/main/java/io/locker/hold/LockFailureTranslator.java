@@ -34,7 +34,7 @@ public final class LockFailureTranslator {
         if (cause instanceof RuntimeException known) {
             return known;
         }
-        return new BackendUnavailableException(
+        return BackendUnavailableException.lasting(
                 "The acquire failed with an unexpected error. name=" + name.value() + " fault=" + cause, cause);
     }
 

@@ -4,6 +4,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.LockMode;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.driver.CallDeadline;
 import io.locker.driver.ClaimHandle;
 import io.locker.driver.ClientContext;
 import io.locker.protocol.ClaimUpdate;
@@ -40,8 +41,11 @@ final class LockModeConversion {
         try {
             refuseUnlessUpgradable();
             Optional<Duration> longest = options.waitAtMost();
-            ClaimUpdate update = longest.filter(Duration::isZero).isPresent() ? null : awaitUpgrade(longest);
-            Optional<ClientHold> upgraded = update == null ? upgradeNow() : Optional.of(hold.converted(update));
+            long giveUpAt =
+                    client.time().nanos() + longest.map(Duration::toNanos).orElse(Long.MAX_VALUE / 4);
+            ClaimUpdate update = longest.filter(Duration::isZero).isPresent() ? null : awaitUpgrade(giveUpAt);
+            Optional<ClientHold> upgraded =
+                    update == null ? upgradeNow(client.deadlineFrom(giveUpAt)) : Optional.of(hold.converted(update));
             return upgraded.orElseThrow(() -> ClaimWaits.timeout(handle.driver().others(handle), hold));
         } finally {
             inProgress.set(false);
@@ -52,7 +56,7 @@ final class LockModeConversion {
         begin();
         try {
             refuseUnlessUpgradable();
-            return upgradeNow();
+            return upgradeNow(client.deadline());
         } finally {
             inProgress.set(false);
         }
@@ -91,22 +95,21 @@ final class LockModeConversion {
     }
 
     /** Waits for the readers to leave; returns null on timeout. */
-    private @Nullable ClaimUpdate awaitUpgrade(Optional<Duration> longest) throws InterruptedException {
+    private @Nullable ClaimUpdate awaitUpgrade(long giveUpAt) throws InterruptedException {
         LocalDeadlockDetector.Wait wait =
                 new LocalDeadlockDetector.Wait(handle.actor(), hold.name(), LockMode.EXCLUSIVE, hold);
         deadlocks.begin(wait);
         try {
-            return awaitReaders(longest);
+            return awaitReaders(giveUpAt);
         } finally {
             deadlocks.end(wait);
         }
     }
 
-    private @Nullable ClaimUpdate awaitReaders(Optional<Duration> longest) throws InterruptedException {
-        long giveUpAt = client.time().nanos() + longest.map(Duration::toNanos).orElse(Long.MAX_VALUE / 4);
+    private @Nullable ClaimUpdate awaitReaders(long giveUpAt) throws InterruptedException {
         CompletableFuture<ClaimUpdate> pending =
                 hold.changes().change(new LockOperation.Convert(handle.id(), LockMode.EXCLUSIVE));
-        handle.driver().drive(() -> pending.isDone() || client.time().nanos() - giveUpAt >= 0);
+        handle.driver().drive(pending::isDone, () -> client.time().nanos() - giveUpAt >= 0);
         try {
             long longAt = client.time().nanos() + ClaimWaits.LONG.toNanos();
             if (giveUpAt - longAt > 0) {
@@ -118,17 +121,19 @@ final class LockModeConversion {
             }
             return ClaimWaits.awaitInterruptibly(giveUpAt, client.time(), pending);
         } catch (InterruptedException e) {
-            ClaimUpdate unused = ClaimWaits.awaitUpdate(client, cancelUpgrade(), handle.driver());
+            ClaimUpdate unused = ClaimWaits.awaitUpdate(client.deadline(), cancelUpgrade(), handle.driver());
             throw e;
         }
     }
 
     /** Upgrades if there are no readers, and otherwise ends the wait. Detects dead readers first. */
-    private Optional<ClientHold> upgradeNow() {
+    private Optional<ClientHold> upgradeNow(CallDeadline deadline) {
         ClaimUpdate update;
         try {
             update = hold.changes()
-                    .answerTo(new LockOperation.Convert(handle.id(), LockMode.EXCLUSIVE, LockOperation.WaitMode.TRY));
+                    .answerTo(
+                            new LockOperation.Convert(handle.id(), LockMode.EXCLUSIVE, LockOperation.WaitMode.TRY),
+                            deadline);
         } catch (OutcomeUnknownException e) {
             CompletableFuture<ClaimUpdate> unused = cancelUpgrade();
             handle.driver().driveLater();

@@ -18,6 +18,7 @@ public final class RetryPolicy {
     public static boolean isRefusal(RuntimeException failure) {
         return failure instanceof NotPermittedException
                 || failure instanceof LimitReachedException
+                || (failure instanceof OutcomeUnknownException && !mayPass(failure))
                 || (failure instanceof BackendUnavailableException unavailable && !unavailable.mayPass());
     }
 

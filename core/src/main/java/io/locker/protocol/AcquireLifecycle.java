@@ -65,10 +65,12 @@ public final class AcquireLifecycle {
         CREATE_HOLD,
         /** Withdraw the claim, and call {@link #giveUp} after a grace period. */
         WITHDRAW,
-        /** Call {@link #giveUp} after a grace period; the claim is already being withdrawn. */
+        /** Call {@link #giveUp} after a grace period; the claim is already being withdrawn, or the lock recalled. */
         AWAIT_WITHDRAWAL,
-        /** Withdraw the claim unless the first response grants it; call {@link #abandon} after a request timeout. */
+        /** Withdraw the claim unless the first response grants it; call {@link #onDeadline} after a request timeout. */
         AWAIT_RESPONSE,
+        /** Withdraw the claim, and {@link #abort} because the backend has not responded. */
+        ABANDON,
         /** Finish without the lock. */
         NOT_GRANTED,
         /** Finish as cancelled. */
@@ -131,8 +133,11 @@ public final class AcquireLifecycle {
         }
         phase = Phase.SENT;
         finalTry = intent != Intent.WAITING;
-        boolean waits = traits.contains(Trait.LIMITED_WAIT) || traits.contains(Trait.UNLIMITED_WAIT);
-        return waits && !finalTry && !traits.contains(Trait.POLLS) ? mode : WaitMode.TRY;
+        return waits() && !finalTry && !traits.contains(Trait.POLLS) ? mode : WaitMode.TRY;
+    }
+
+    private boolean waits() {
+        return traits.contains(Trait.LIMITED_WAIT) || traits.contains(Trait.UNLIMITED_WAIT);
     }
 
     /** Returns whether the current claim was sent after the timeout. */
@@ -243,13 +248,19 @@ public final class AcquireLifecycle {
         return phase == Phase.SENT || phase == Phase.QUEUED ? Action.WITHDRAW : giveUp();
     }
 
-    /** Stops waiting for the first response. Returns false if it has arrived. */
-    public boolean abandon() {
-        boolean silent = phase == Phase.SENT && intent == Intent.TIMED_OUT;
-        if (silent) {
-            intent = Intent.ABANDONED;
+    /**
+     * Handles the end of the request timeout that the backend has to decide a try, or a claim whose wait is over. The
+     * timeout covers all requests of that claim together.
+     */
+    public Action onDeadline() {
+        if (intent != Intent.TIMED_OUT && (intent != Intent.WAITING || waits())) {
+            return Action.NONE;
         }
-        return silent;
+        if (phase == Phase.SENT) {
+            intent = Intent.ABANDONED;
+            return Action.ABANDON;
+        }
+        return phase == Phase.PAUSED ? Action.AWAIT_WITHDRAWAL : Action.NONE;
     }
 
     /** Finishes without the lock, and without waiting for the backend. */

@@ -164,6 +164,10 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     /** Passes a claim that holds nothing to the next caller in its local queue, or withdraws it. */
     private void leave(C claim) {
         ClaimId id = claim.owner.id();
+        if (claim.timeIsUp && claim.phase == Phase.WANTED) {
+            detachQueue(claim); // the claim may have been sent as a try, which the next caller must not inherit
+        }
+        claim.timeIsUp = false;
         Claim next = claim.localQueue.poll();
         if (next != null) {
             index.disown(id);
@@ -181,7 +185,6 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     /** Withdraws a waiting claim that has timed out and was kept only until the backend responded. */
     protected final void leaveIfTimeIsUp(C claim) {
         if (claim.timeIsUp && claim.phase == Phase.WAITING) {
-            claim.timeIsUp = false;
             leave(claim);
         }
     }

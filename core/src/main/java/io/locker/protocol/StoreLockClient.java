@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.BackendBugException;
 import io.locker.internal.Backoff;
 import io.locker.spi.LockRecord;
 import io.locker.spi.SwapResult;
@@ -371,7 +372,7 @@ public final class StoreLockClient {
             }
         }
         claims.letHurriedGo(why);
-        if (failures >= settings.maxFailures()) {
+        if (failures >= settings.maxFailures() || BackendBugException.isCauseOf(why)) {
             claims.giveUp(why);
         }
     }

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.BackendBugException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
@@ -240,7 +241,7 @@ public final class LogParticipant {
         SentEntry sent = outbox.failed(why, now, this::answer);
         sent.entry().digest().ifPresent(chores::sayAgain);
         member.barrierLost(sent.number());
-        if (outbox.failures() >= settings.pace().maxFailures()) {
+        if (outbox.failures() >= settings.pace().maxFailures() || BackendBugException.isCauseOf(why)) {
             giveUp(why);
         }
     }

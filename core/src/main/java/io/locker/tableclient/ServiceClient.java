@@ -2,6 +2,7 @@ package io.locker.tableclient;
 
 import io.locker.api.LockException;
 import io.locker.api.LockName;
+import io.locker.internal.BackendBugException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
@@ -210,7 +211,7 @@ public final class ServiceClient {
         }
         int failures = connection.ended(now);
         outbox.connectionEnded();
-        if (failures >= settings.pace().maxFailures()) {
+        if (failures >= settings.pace().maxFailures() || BackendBugException.isCauseOf(why)) {
             for (PendingRequest pending : requests.all()) {
                 claims.giveUp(pending, TableClaims.told(pending.maybeDone, why));
             }

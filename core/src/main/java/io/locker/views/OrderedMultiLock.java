@@ -1,6 +1,7 @@
 package io.locker.views;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.DistributedLock;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
@@ -19,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A multi-lock that acquires its locks one by one, in the order of their names. A waiter holds only locks with lesser
@@ -76,6 +76,10 @@ public final class OrderedMultiLock implements MultiLock {
             }
             all = true;
             return new OrderedMultiHold(holds);
+        } catch (BackendUnavailableException | OutcomeUnknownException e) {
+            releaseInBackground(holds);
+            holds.clear();
+            throw e;
         } finally {
             if (!all) {
                 closeAll(holds);
@@ -108,6 +112,10 @@ public final class OrderedMultiLock implements MultiLock {
             }
             all = true;
             return Optional.of(new OrderedMultiHold(holds));
+        } catch (BackendUnavailableException | OutcomeUnknownException e) {
+            releaseInBackground(holds);
+            holds.clear();
+            throw e;
         } finally {
             if (!all) {
                 closeAll(holds);
@@ -116,8 +124,31 @@ public final class OrderedMultiLock implements MultiLock {
     }
 
     private static void closeAll(List<Hold> holds) {
+        try {
+            Release unused = releaseAll(holds);
+        } catch (OutcomeUnknownException e) {
+            // The client keeps retrying the releases, so the caller of close could do nothing.
+            Objects.requireNonNull(e);
+        }
+    }
+
+    /** Releases in reverse order. After one release has timed out, the others would too, so they are not awaited. */
+    private static Release releaseAll(List<Hold> holds) {
+        Release all = Release.RELEASED;
         for (int i = holds.size() - 1; i >= 0; i--) {
-            holds.get(i).close();
+            try {
+                all = holds.get(i).release() == Release.RELEASED ? all : Release.ALREADY_LOST;
+            } catch (OutcomeUnknownException e) {
+                releaseInBackground(holds.subList(0, i));
+                throw e;
+            }
+        }
+        return all;
+    }
+
+    private static void releaseInBackground(List<Hold> holds) {
+        for (int i = holds.size() - 1; i >= 0; i--) {
+            CompletableFuture<Release> unused = holds.get(i).releaseAsync();
         }
     }
 
@@ -160,19 +191,7 @@ public final class OrderedMultiLock implements MultiLock {
 
         @Override
         public Release release() {
-            Release all = Release.RELEASED;
-            @Nullable OutcomeUnknownException unknown = null;
-            for (int i = holds.size() - 1; i >= 0; i--) {
-                try {
-                    all = holds.get(i).release() == Release.RELEASED ? all : Release.ALREADY_LOST;
-                } catch (OutcomeUnknownException e) {
-                    unknown = e;
-                }
-            }
-            if (unknown != null) {
-                throw unknown;
-            }
-            return all;
+            return releaseAll(holds);
         }
 
         @Override

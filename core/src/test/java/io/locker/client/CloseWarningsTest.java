@@ -49,7 +49,7 @@ final class CloseWarningsTest {
             }
             client.sessions()
                     .sessions()
-                    .forEach(session -> session.close(client.time().nanos()));
+                    .forEach(session -> session.close(client.context().deadline()));
             client.threads().log(() -> written.complete(true));
             written.get();
         } finally {

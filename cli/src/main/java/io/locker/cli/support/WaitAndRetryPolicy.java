@@ -136,8 +136,10 @@ public final class WaitAndRetryPolicy {
      * @return true if the command should keep waiting
      */
     public static boolean mayPass(LockException failure) {
-        return failure instanceof OutcomeUnknownException
-                || (failure instanceof BackendUnavailableException away && away.mayPass());
+        if (failure instanceof OutcomeUnknownException) {
+            return !(failure.getCause() instanceof LockException cause) || mayPass(cause);
+        }
+        return failure instanceof BackendUnavailableException away && away.mayPass();
     }
 
     /**

@@ -2,6 +2,7 @@ package io.locker.testkit.sim;
 
 import static io.locker.testkit.sim.Simulation.Kind.HOST;
 import static io.locker.testkit.sim.Simulation.Kind.STORE;
+import static io.locker.testkit.sim.world.CheckedProperty.ANSWERED;
 import static io.locker.testkit.sim.world.CheckedProperty.DEAD_FOR_GOOD;
 import static io.locker.testkit.sim.world.CheckedProperty.EXCLUSION;
 import static io.locker.testkit.sim.world.CheckedProperty.FAIRNESS;
@@ -93,6 +94,8 @@ final class PlantedBugTest {
                 PlantedBugSearch.of(PlantedBug.KEPT_RECALLED_IN_USE, STORE, EXCLUSION),
                 PlantedBugSearch.of(PlantedBug.KEPT_FOR_EVER, STORE, LIVENESS),
                 PlantedBugSearch.of(PlantedBug.UNLIMITED_WAIT_GIVES_UP, STORE, LIVENESS),
+                PlantedBugSearch.of(PlantedBug.TIMEOUT_INHERITED, STORE, LIVENESS),
+                PlantedBugSearch.of(PlantedBug.TRY_WITHOUT_DEADLINE, STORE, ANSWERED),
                 PlantedBugSearch.of(PlantedBug.REST_LEFT_TO_OTHERS, STORE, PROMPTNESS),
                 PlantedBugSearch.of(PlantedBug.NUMBER_GUESSED, STORE, TICKETS),
                 PlantedBugSearch.of(PlantedBug.MODE_LOST, STORE, EXCLUSION, TOKEN_ORDER, MACHINE),
@@ -109,6 +112,7 @@ final class PlantedBugTest {
         return List.of(
                 PlantedBugSearch.of(PlantedBug.DEAD_NEVER_BURIED, HOST, LIVENESS, NOTHING_LEFT),
                 PlantedBugSearch.of(PlantedBug.NO_DEADLINE, HOST, EXCLUSION),
+                PlantedBugSearch.of(PlantedBug.TRY_WITHOUT_DEADLINE, HOST, ANSWERED),
                 PlantedBugSearch.of(PlantedBug.LOSS_UNTOLD, HOST, LOSS_IS_TOLD, LIVENESS),
                 PlantedBugSearch.of(PlantedBug.SNAPSHOT_FORGETS_QUEUE, HOST, REPLICAS),
                 PlantedBugSearch.of(PlantedBug.SNAPSHOT_FORGETS_REPLIES, HOST, REPLICAS),

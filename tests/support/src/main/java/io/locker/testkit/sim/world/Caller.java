@@ -241,8 +241,7 @@ public final class Caller {
         }
         boolean mayKeep = demand.isExclusive() && together.isEmpty() && whenIdle == null && !awaitsNumber;
         kept = mayKeep && SimKeptLock.isChosen(id) ? new SimKeptLock(this) : null;
-        boolean retries =
-                waits && kept == null && whenIdle == null && world.habits().retries();
+        boolean retries = kept == null && whenIdle == null && world.habits().retries();
         acquire = retries ? new SimAcquire(this, waitMode, limited) : null;
         ask(origin(), acquire == null ? waitMode : acquire.beginClaim());
     }
@@ -294,6 +293,20 @@ public final class Caller {
             become(State.LEAVING);
         }
         client.want(lock.name(), new LockOperation.Withdraw(claim(), timeIsUp), this);
+    }
+
+    /** Withdraws a claim that the backend has not decided within the request timeout. */
+    void abandon() {
+        become(State.LEAVING);
+        LockName name = lock.name();
+        client.want(name, new LockOperation.Withdraw(claim()), this);
+        if (world.has(PlantedBug.TIMEOUT_INHERITED)) {
+            client.callers().stream()
+                    .filter(next ->
+                            next.state == State.WAITING && next.lock.name().equals(name))
+                    .findFirst()
+                    .ifPresent(next -> client.want(name, new LockOperation.Withdraw(next.claim(), true), next));
+        }
     }
 
     private void numbered(long number) {

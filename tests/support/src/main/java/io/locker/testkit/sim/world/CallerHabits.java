@@ -74,6 +74,11 @@ public record CallerHabits(Pace pace, int impatient, int breaks, int together, i
         return pace.waits / EventScheduler.MILLI % 4 == 1;
     }
 
+    /** Returns how long a caller that retries waits for the backend to decide a try. */
+    long requestTimeout() {
+        return pace.waits;
+    }
+
     long think(SeededRandom dice) {
         return dice.between(0, pace.thinks);
     }

@@ -97,6 +97,10 @@ public enum PlantedBug {
 
     /** A wait without a time limit fails when its session is lost, instead of queueing again. */
     UNLIMITED_WAIT_GIVES_UP,
+    /** A caller inherits the expired time limit of the caller ahead of it in its process, and is turned away. */
+    TIMEOUT_INHERITED,
+    /** A try ends only after several failures in a row, instead of after one request timeout. */
+    TRY_WITHOUT_DEADLINE,
 
     /** A releasing client ignores the response. If its successor has left, it must grant the next claim at once. */
     REST_LEFT_TO_OTHERS,
