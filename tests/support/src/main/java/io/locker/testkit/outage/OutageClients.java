@@ -72,11 +72,17 @@ final class OutageClients implements AutoCloseable {
         }
     }
 
-    /** Tries again because a cold client on a busy machine can need more than one request timeout. */
     private Locker open(Supplier<Locker> opener) {
+        Locker client = connect(opener);
+        cleanup.push(client::close);
+        return client;
+    }
+
+    /** Tries again because a cold client on a busy machine can need more than one request timeout. */
+    static Locker connect(Supplier<Locker> opener) {
         List<Locker> opened = new ArrayList<>();
         awaitAnswer("the client connects", () -> opened.add(opener.get()));
-        cleanup.push(opened.get(0)::close);
+
         return opened.get(0);
     }
 

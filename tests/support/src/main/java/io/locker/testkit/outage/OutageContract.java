@@ -1,18 +1,27 @@
 package io.locker.testkit.outage;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
+import io.locker.api.DistributedLock;
+import io.locker.api.Hold;
+import io.locker.api.Release;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.FaultProxy.Direction;
 import io.locker.testkit.server.ServerLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -24,15 +33,18 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * The outage tests that the clients of every network backend must pass against its real server. Each test puts a
- * holder, a waiter without a time limit, a waiter with one, a leader and a second candidate through one fault.
+ * holder, a waiter without a time limit, a waiter with one, a leader and a second candidate through one fault. Further
+ * tests check that a client's load on a failing server stays bounded, and that its calls end in time.
  *
- * <p>A subclass implements {@link #server}, and {@link #startCluster} if the backend can use several nodes. The tests
- * share one server. Network faults run side by side, each with its own proxy; a restart has the server to itself.
+ * <p>A subclass implements {@link #server}, and overrides the other protected methods as far as its server supports
+ * them. The tests share one server. Network faults run side by side, each with its own proxy; a fault of the server has
+ * the server to itself.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
@@ -40,11 +52,18 @@ public abstract class OutageContract {
     /** Restarts and a cluster's own elections do not get faster with a shorter lease. */
     private static final Duration FULL_LEASE = Duration.ofSeconds(30);
 
+    private static final Duration BLOCKED_TIMEOUT = Duration.ofSeconds(2);
+    private static final int BLOCKED_TIMEOUTS = 5;
+
     private final ReadWriteLock serverUse = new ReentrantReadWriteLock();
     private volatile @Nullable TestServer running;
 
     private interface Scenario {
         void run(TestServer server, FaultProxy proxy, OutageClients clients) throws ExecutionException;
+    }
+
+    private interface SoleScenario {
+        void run(TestServer server, ProxiedAddress proxied) throws Exception;
     }
 
     /** Constructor for subclasses to call. */
@@ -113,6 +132,72 @@ public abstract class OutageContract {
      * @param server the server, which is running and empty
      */
     protected void afterDataLoss(TestServer server) {}
+
+    /**
+     * Makes the server accept connections but complete no write, as a table lock or a missing standby does. No other
+     * test uses the server meanwhile. By default, the proxy holds back all responses.
+     *
+     * @param server the running server
+     * @param proxy the proxy of the test's clients
+     * @return the fault, which the contract ends
+     */
+    protected BlockedWrites blockWrites(TestServer server, FaultProxy proxy) {
+        proxy.block(Direction.REPLIES);
+        return proxy::thaw;
+    }
+
+    /**
+     * Counts the open connections of the test's only client. Where a request lives on after its client has closed the
+     * connection, an override asks the server, and leaves out the connections of the test itself.
+     *
+     * @param server the running server, whose writes may be blocked
+     * @param proxy the proxy of that client
+     * @return by default the proxy's count
+     */
+    protected int openConnections(TestServer server, FaultProxy proxy) {
+        return proxy.openConnections();
+    }
+
+    /**
+     * Counts connection attempts. The contract uses only the difference between two calls, while one client runs.
+     *
+     * @param server the running server
+     * @param proxy the proxy of that client
+     * @return by default the proxy's count
+     */
+    protected long connectionAttempts(TestServer server, FaultProxy proxy) {
+        return proxy.connections();
+    }
+
+    /**
+     * Returns the maximum number of connections of a client with one session, as the backend's page states it.
+     *
+     * @return 32 by default
+     */
+    protected int connectionLimit() {
+        return 32;
+    }
+
+    /**
+     * Closes the connections of an idle client, as the server does after its idle timeout. No other test uses the
+     * server meanwhile. By default, the proxy closes them.
+     *
+     * @param server the running server
+     * @param proxy the proxy of that client
+     */
+    protected void closeIdleConnections(TestServer server, FaultProxy proxy) {
+        proxy.cut();
+    }
+
+    /**
+     * Provides a user whose password the server checks. No other test uses the server meanwhile.
+     *
+     * @param server the running server
+     * @return the login, on this server or on one that the subclass stops; empty by default, which skips the test
+     */
+    protected Optional<PasswordLogin> passwordLogin(TestServer server) {
+        return Optional.empty();
+    }
 
     @BeforeAll
     final void startServer() {
@@ -208,6 +293,121 @@ public abstract class OutageContract {
             cluster.freezeNode().run();
             clients.assertUndisturbedAfter(FULL_LEASE);
             clients.assertHandOver();
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    @SuppressWarnings("try") // the fault lasts for the length of the block
+    final void everyCallEndsInTimeWhileWritesAreBlocked() throws Exception {
+        LockerOptions options = patientOptions().withRequestTimeout(TimedCalls.TIMEOUT);
+        runAlone((server, proxied) -> {
+            try (TimedCalls calls = new TimedCalls()) {
+                calls.prepare(() -> open(proxied.address(), options));
+                try (BlockedWrites fault = blockWrites(server, proxied.proxy())) {
+                    calls.assertInTime();
+                }
+            }
+        });
+    }
+
+    @Test
+    @Tag("ci")
+    final void connectionsStayBoundedWhileWritesAreBlocked() throws Exception {
+        LockerOptions options = patientOptions().withRequestTimeout(BLOCKED_TIMEOUT);
+        runAlone((server, proxied) -> {
+            try (Locker client = OutageClients.connect(() -> open(proxied.address(), options))) {
+                takeAndRelease(client);
+                assertBoundedLoad(server, proxied.proxy(), client);
+                takeAndRelease(client);
+            }
+        });
+    }
+
+    /** A connection counts until the server has noticed its end, so only the lowest of a second's counts is judged. */
+    @SuppressWarnings("try") // the callers and the fault last for the length of the block
+    private void assertBoundedLoad(TestServer server, FaultProxy proxy, Locker client) throws ExecutionException {
+        long begin = System.nanoTime();
+        long before = connectionAttempts(server, proxy);
+        List<Integer> open = new ArrayList<>();
+        long attempts;
+        try (BlockedWrites fault = blockWrites(server, proxy);
+                BusyCallers callers = new BusyCallers(client)) {
+            while (open.size() < BLOCKED_TIMEOUT.toSeconds() * BLOCKED_TIMEOUTS) {
+                int lowest = Integer.MAX_VALUE;
+                for (int sample = 0; sample < 4; sample++) {
+                    Await.letPass(Duration.ofMillis(250));
+                    lowest = Math.min(lowest, openConnections(server, proxy));
+                }
+                open.add(lowest);
+            }
+            attempts = connectionAttempts(server, proxy) - before;
+        }
+        long seconds = Duration.ofNanos(System.nanoTime() - begin).toSeconds() + 1;
+        System.out.println("The server blocked writes. open=" + open + " attempts=" + attempts + " seconds=" + seconds);
+        assertThat(open).as("open connections, second by second").allMatch(count -> count <= connectionLimit());
+        assertThat(attempts)
+                .as("connection attempts in %d s", seconds)
+                .isLessThanOrEqualTo(seconds * (connectionLimit() + 1));
+    }
+
+    @Test
+    @Tag("ci")
+    final void aConnectionThatWasClosedWhileIdleFailsNoCall() throws Exception {
+        runAlone((server, proxied) -> {
+            try (Locker client = OutageClients.connect(() -> open(proxied.address(), patientOptions()))) {
+                takeAndRelease(client);
+                DistributedLock lock = client.lock(UUID.randomUUID().toString());
+                Runnable closeIdle = () -> {
+                    closeIdleConnections(server, proxied.proxy());
+                    Await.letPass(Duration.ofMillis(300));
+                };
+                closeIdle.run();
+                Hold hold = lock.tryAcquire().orElseThrow();
+                closeIdle.run();
+                assertThat(lock.inspect().holders()).hasSize(1);
+                closeIdle.run();
+                assertThat(hold.release()).isEqualTo(Release.RELEASED);
+            }
+        });
+    }
+
+    @Test
+    @Tag("ci")
+    final void refusedLoginsAreReportedAndBackOff(@TempDir Path folder) throws Exception {
+        runAlone((server, unused) -> {
+            Optional<PasswordLogin> login = passwordLogin(server);
+            assumeTrue(login.isPresent(), "The server checks no password when a client connects.");
+            try (RefusedLogins logins =
+                    new RefusedLogins(login.orElseThrow(), folder, address -> open(address, patientOptions()))) {
+                logins.assertBackoff(
+                        () -> connectionAttempts(server, logins.proxied().proxy()));
+                logins.assertNewClientIsRefused();
+            }
+        });
+    }
+
+    /** Returns options with which neither a lease nor a request ends by itself, and each acquire asks the server. */
+    private static LockerOptions patientOptions() {
+        return LockerOptions.defaults()
+                .withLease(FULL_LEASE.multipliedBy(2))
+                .withRequestTimeout(Await.SOON)
+                .withKeptLocks(false);
+    }
+
+    private static void takeAndRelease(Locker client) throws InterruptedException {
+        client.lock(UUID.randomUUID().toString())
+                .acquire(AcquireOptions.within(Await.EVENTUALLY))
+                .close();
+    }
+
+    private void runAlone(SoleScenario scenario) throws Exception {
+        TestServer server = Objects.requireNonNull(running);
+        serverUse.writeLock().lock();
+        try (ProxiedAddress proxied = proxied(server)) {
+            scenario.run(server, proxied);
+        } finally {
+            serverUse.writeLock().unlock();
         }
     }
 

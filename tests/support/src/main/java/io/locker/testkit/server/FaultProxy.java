@@ -34,6 +34,7 @@ public final class FaultProxy implements AutoCloseable {
 
     private final ServerSocket listening;
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+    private final Set<Socket> openClients = ConcurrentHashMap.newKeySet();
     private final Set<Socket> stuck = ConcurrentHashMap.newKeySet();
     private final Set<Socket> dropped = ConcurrentHashMap.newKeySet();
     private final Set<Direction> blocked = ConcurrentHashMap.newKeySet();
@@ -87,6 +88,17 @@ public final class FaultProxy implements AutoCloseable {
      */
     public int connections() {
         return connections.get();
+    }
+
+    /**
+     * Returns the number of connections that are open now. While requests are held back, a connection that its client
+     * has closed still counts.
+     *
+     * @return the number
+     */
+    public int openConnections() {
+        openClients.removeIf(Socket::isClosed);
+        return openClients.size();
     }
 
     /**
@@ -144,6 +156,7 @@ public final class FaultProxy implements AutoCloseable {
             while (true) {
                 Socket client = listening.accept();
                 connections.incrementAndGet();
+                openClients.add(client);
                 sockets.add(client);
                 start(() -> connect(client));
             }
