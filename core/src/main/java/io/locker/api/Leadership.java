@@ -65,10 +65,10 @@ public interface Leadership {
 
     /**
      * Gives up the leadership in favor of a waiting candidate. Each of the other candidates yields to the successor
-     * once. If the successor has left in the meantime, the next in line leads after they have all yielded. If it has
-     * died, the hand-over is delayed until its lease expires. If this leader's body does not end within one lease, the
-     * next in line leads, as after {@link #resign()}. Close this candidate before the client is closed or the process
-     * exits, because the successor is recorded only after the body has ended.
+     * once. If the successor has left in the meantime, the next in line leads. If it has died, the hand-over is delayed
+     * until its lease expires. If this leader's body does not end within one lease, the next in line leads, as after
+     * {@link #resign()}. Close this candidate before the client is closed or the process exits, because the successor
+     * is recorded only after the body has ended.
      *
      * <p>Checks with one request to the backend that the candidate is waiting, and does not wait for it to take over.
      *

@@ -28,7 +28,7 @@ public interface ShardGroup {
      * of the backend, and logs them to {@code io.locker.shards}.
      *
      * @param member the name that others see: 1 to 150 characters, not blank, without control characters; need not be
-     *     unique
+     *     unique, but while another client has a member of this name, the new one waits up to a lease before it joins
      * @param listener the listener that starts and stops the work on each shard
      * @return the member, to be closed before the client
      * @throws IllegalArgumentException if the name is invalid

@@ -13,7 +13,7 @@ public interface ShardListener {
      *
      * @param shard the shard that the member now owns
      * @throws Exception if the work cannot start; the member logs it, calls {@link #lost}, and releases the shard for
-     *     another attempt
+     *     another attempt. After three failures in a row, the member leaves its quota to the others for a while
      */
     void gained(OwnedShard shard) throws Exception;
 

@@ -11,6 +11,7 @@ import io.locker.api.Loss;
 import io.locker.internal.DaemonThreads;
 import io.locker.spi.TimeSource;
 import io.locker.views.ManagedHold;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ final class HeldLeadership implements Leadership {
     private volatile @Nullable LeadershipEnd end;
     private volatile @Nullable Thread body;
     private volatile @Nullable String next;
+    private volatile boolean othersWaited;
     private TimeSource.@Nullable Timer timer;
     private boolean over;
     private volatile boolean bodiless;
@@ -262,9 +264,17 @@ final class HeldLeadership implements Leadership {
     @Override
     public boolean handOver(String candidate) {
         Objects.requireNonNull(candidate, "candidate");
-        return end().isEmpty()
-                && election.waiting().contains(candidate)
-                && end(new LeadershipEnd(Reason.HANDED_OVER, Optional.empty()), candidate);
+        if (end().isPresent()) {
+            return false;
+        }
+        List<String> waiting = election.waiting();
+        othersWaited = waiting.size() > 1;
+        return waiting.contains(candidate) && end(new LeadershipEnd(Reason.HANDED_OVER, Optional.empty()), candidate);
+    }
+
+    /** Returns whether the lead was handed over while other candidates than the successor were waiting. */
+    boolean wasHandedOverAmongOthers() {
+        return next != null && othersWaited;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.locker.election;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Candidate;
 import io.locker.api.Election;
+import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.Leadership;
 import io.locker.api.LeadershipEnd;
@@ -43,7 +44,12 @@ final class LockCandidate implements Candidate {
     private volatile @Nullable HeldLeadership current;
     private volatile @Nullable Thread bodyThread;
     private int failures;
-    private long passed;
+
+    /** The token of the last leader to whose successor this candidate has yielded. */
+    private @Nullable FencingToken yieldedFor;
+
+    /** The token with which this candidate last handed over, if others than the successor were waiting. */
+    private volatile @Nullable FencingToken handedOver;
 
     /** Creates a candidate whose name is the purpose in {@code options}. */
     LockCandidate(LockElection election, AcquireOptions options, Election.@Nullable Body body) {
@@ -135,12 +141,10 @@ final class LockCandidate implements Candidate {
 
     private void onGranted(Hold hold) {
         failures = 0;
-        if (letsPass(hold)) {
-            try {
-                hold.close();
-            } finally {
-                campaign();
-            }
+        Optional<LeaderAttachment> handOver = LeaderAttachment.of(hold.attached())
+                .filter(note -> note.passesBy(name()) && !note.token().equals(yieldedFor));
+        if (handOver.isPresent() && mustYield(handOver.get())) {
+            yieldTurn(hold, handOver.get().token());
             return;
         }
         HeldLeadership leadership = new HeldLeadership(election, hold);
@@ -153,6 +157,7 @@ final class LockCandidate implements Candidate {
                 : CompletableFuture.runAsync(() -> leadership.run(work), this::startBody);
         var unused = released.whenComplete((result, failure) -> {
             current = null;
+            handedOver = leadership.wasHandedOverAmongOthers() ? leadership.token() : null;
             campaignAfter(election.settings().lookAgain());
         });
     }
@@ -164,13 +169,30 @@ final class LockCandidate implements Candidate {
         thread.start();
     }
 
-    /** Whether the last leader wants another candidate. Each leader is obeyed once: the other one may be gone. */
-    private boolean letsPass(Hold hold) {
-        Optional<LeaderAttachment> wanted = LeaderAttachment.of(hold.attached()).filter(note -> note.passesBy(name()));
-        long by = wanted.map(note -> note.token().value()).orElse(passed);
-        boolean isNew = by != passed;
-        passed = by;
-        return isNew;
+    /** A candidate that yielded to a successor who has left would only lose its place to those behind it. */
+    private boolean mustYield(LeaderAttachment handOver) {
+        try {
+            return handOver.token().equals(handedOver) || election.waiting().contains(handOver.text());
+        } catch (RuntimeException unknown) {
+            return true;
+        }
+    }
+
+    /**
+     * Releases the lock and queues again, once for each hand-over. If the lock has come back to the old leader, other
+     * candidates may have yielded and still be on their way to the queue, so it leaves them a request's time.
+     */
+    private void yieldTurn(Hold hold, FencingToken oldLeader) {
+        yieldedFor = oldLeader;
+        try {
+            hold.close();
+        } finally {
+            if (oldLeader.equals(handedOver)) {
+                campaignAfter(election.settings().requestTimeout());
+            } else {
+                campaign();
+            }
+        }
     }
 
     @Override

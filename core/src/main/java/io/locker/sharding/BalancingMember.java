@@ -8,6 +8,7 @@ import io.locker.api.ShardMember;
 import io.locker.internal.Backoff;
 import io.locker.internal.DaemonThreads;
 import io.locker.internal.RetryPolicy;
+import io.locker.sharding.StartBackoff.Starts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,7 +45,8 @@ final class BalancingMember implements ShardMember {
 
     // Only the member's thread uses the fields below.
     private final Deque<String> unscanned = new ArrayDeque<>();
-    private @Nullable Hold membership;
+    private final Membership membership;
+    private final StartBackoff backoff;
     private List<String> members = List.of();
     private int fruitlessScans;
 
@@ -58,6 +60,8 @@ final class BalancingMember implements ShardMember {
         interval = client.capabilities().lookAgain().toNanos();
         listenerLimit = Math.max(
                 MIN_LISTENER_LIMIT, options.lease().orElse(client.lease()).toNanos());
+        membership = new Membership(group, options, held::release);
+        backoff = new StartBackoff(client.time(), interval);
     }
 
     /** The oldest members take the remainder. So a join raises no other quota, and a departure lowers none. */
@@ -98,10 +102,19 @@ final class BalancingMember implements ShardMember {
             return interval;
         }
         held.trimTo(Integer.MAX_VALUE); // Reports losses even if the following requests fail.
-        int rank = refreshMembers();
+        if (membership.awaitsEarlierRun()) {
+            return interval;
+        }
+        backoff.update(held.starts());
+        if (backoff.staysOut()) {
+            return stayOut();
+        }
+        membership.join();
+        refreshMembers();
+        int rank = members.indexOf(options.purpose());
         if (rank < 0) {
             warnings.warn("A member does not hold the group's membership lock, and will retry.", null, null);
-            releaseMembership();
+            membership.leave();
             return interval;
         }
         int quota = quota(group.shards().size(), members.size(), rank);
@@ -110,25 +123,41 @@ final class BalancingMember implements ShardMember {
             unscanned.clear();
             return interval;
         }
-        if (!held.awaitListener(interval)) {
-            return 0; // Further shards would only wait for the listener.
-        }
-        acquireFrom(nextPage(), missing);
-        return unscanned.isEmpty() ? new Backoff(interval, 4 * interval).delay(Math.max(1, fruitlessScans++)) : 0;
+        return acquire(missing);
     }
 
-    /** Joins if necessary, and returns how many members are older than this one; -1 if it is not listed. */
-    private int refreshMembers() {
-        if (membership == null || !membership.isValid()) {
-            releaseMembership();
-            membership = group.membershipLock().tryAcquire(options).orElse(null);
-        }
+    /** Keeps the shards that work, and leaves the rest to the others. Still tries a shard that none of them takes. */
+    private long stayOut() {
+        membership.leave();
+        held.dropUnstarted();
+        warnings.warn(
+                "A shard listener keeps failing to start shards, so the member has left its quota to the others.",
+                null,
+                null);
+        refreshMembers();
+        return acquire(1);
+    }
+
+    private void refreshMembers() {
         List<String> current = group.memberIds();
         if (!current.equals(members)) {
             members = current;
             fruitlessScans = 0;
         }
-        return members.indexOf(options.purpose());
+    }
+
+    /** Scans a page for free shards, and returns the nanoseconds until the next step. */
+    private long acquire(int missing) {
+        Starts before = held.starts();
+        if (!held.awaitListener(interval) || !held.starts().equals(before)) {
+            return 0; // Further shards would only wait for the listener, or fail as the last one did.
+        }
+        backoff.update(before);
+        if (!backoff.mayStart()) {
+            return interval;
+        }
+        acquireFrom(nextPage(), backoff.isFailing() ? 1 : missing);
+        return unscanned.isEmpty() ? new Backoff(interval, 4 * interval).delay(Math.max(1, fruitlessScans++)) : 0;
     }
 
     /** Each scan has a random order, so that members rarely compete for the same shard. */
@@ -175,7 +204,7 @@ final class BalancingMember implements ShardMember {
     /** Ends the membership first, so that the others take each shard as soon as it is free. */
     private void leave() {
         try {
-            releaseMembership();
+            membership.close();
             held.trimTo(0);
             while (!held.isEmpty() && !held.isListenerBlockedFor(listenerLimit)) {
                 held.awaitListener(interval);
@@ -190,17 +219,10 @@ final class BalancingMember implements ShardMember {
     }
 
     private void abandonShards() {
-        releaseMembership();
+        membership.leave();
         held.abandon();
         warnings.warn(
                 "A shard listener did not return in time, so the member has released all its shards.", null, null);
-    }
-
-    private void releaseMembership() {
-        if (membership != null) {
-            held.release(membership);
-            membership = null;
-        }
     }
 
     @Override

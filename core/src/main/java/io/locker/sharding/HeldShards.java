@@ -4,21 +4,30 @@ import io.locker.api.Hold;
 import io.locker.api.OwnedShard;
 import io.locker.api.ShardListener;
 import io.locker.internal.DaemonThreads;
+import io.locker.sharding.StartBackoff.Starts;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The shards that one member holds. Calls the listener in order, and releases a shard after its work has stopped. */
+/**
+ * The shards that one member holds. Calls the listener on one thread, and releases a shard after its work has stopped.
+ * A slow start delays no hand-over beyond its own end: stops go before starts, and a shard whose start has not begun is
+ * released without the listener.
+ */
 final class HeldShards {
     private final ShardListener listener;
     private final TimeSource time;
@@ -28,7 +37,16 @@ final class HeldShards {
             0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.factory("locker-shards-listener"));
     private final Map<String, Ownership> held = new ConcurrentHashMap<>();
     private final Map<Hold, CompletableFuture<?>> releases = new ConcurrentHashMap<>();
+    private final Queue<Ownership> toStart = new ConcurrentLinkedQueue<>();
+    private final Queue<Ownership> toStop = new ConcurrentLinkedQueue<>();
     private volatile @Nullable Call running;
+    private volatile Starts starts = Starts.NONE;
+
+    private enum State {
+        QUEUED,
+        ANNOUNCED,
+        REVOKED
+    }
 
     private record Call(Thread thread, long startedAt) {}
 
@@ -38,8 +56,7 @@ final class HeldShards {
 
     private static final class Ownership {
         final OwnedShard shard;
-        final AtomicBoolean revoked = new AtomicBoolean();
-        volatile boolean announced;
+        final AtomicReference<State> state = new AtomicReference<>(State.QUEUED);
         volatile boolean working;
 
         Ownership(OwnedShard shard) {
@@ -60,46 +77,74 @@ final class HeldShards {
     void add(OwnedShard shard) {
         Ownership ownership = new Ownership(shard);
         held.put(shard.name(), ownership);
-        calls.execute(() -> announce(ownership));
+        toStart.add(ownership);
+        calls.execute(this::callNext);
         var unused = shard.hold().lost().thenRun(() -> revoke(ownership));
     }
 
-    private void announce(Ownership ownership) {
-        if (!ownership.revoked.get() && ownership.shard.hold().isValid()) {
-            ownership.announced = true;
-            ownership.working = call(listener::gained, ownership.shard);
+    /** Runs once for each element of the two queues. */
+    private void callNext() {
+        Ownership stopping = toStop.poll();
+        if (stopping == null) {
+            start(toStart.remove());
+        } else {
+            stopping.working = false;
+            call(listener::lost, stopping.shard);
+            drop(stopping);
+        }
+    }
+
+    private void start(Ownership ownership) {
+        if (ownership.shard.hold().isValid() && ownership.state.compareAndSet(State.QUEUED, State.ANNOUNCED)) {
+            boolean started = call(listener::gained, ownership.shard);
+            starts = starts.then(started);
+            ownership.working = started;
         }
         if (!ownership.working) {
             revoke(ownership);
         }
     }
 
-    /** Starts to give up invalid shards and those beyond the quota, and returns how many remain. */
+    Starts starts() {
+        return starts;
+    }
+
+    /** Starts to give up invalid shards and those beyond the quota, unstarted ones first. Returns how many remain. */
     int trimTo(int quota) {
-        int kept = 0;
+        List<Ownership> announced = new ArrayList<>();
+        List<Ownership> queued = new ArrayList<>();
         for (Ownership ownership : held.values()) {
-            if (kept < quota
-                    && !ownership.revoked.get()
-                    && ownership.shard.hold().isValid()) {
-                kept++;
-            } else {
+            State state = ownership.state.get();
+            if (state == State.REVOKED || !ownership.shard.hold().isValid()) {
                 revoke(ownership);
+            } else {
+                (state == State.ANNOUNCED ? announced : queued).add(ownership);
             }
         }
-        return kept;
+        Stream.concat(announced.stream(), queued.stream()).skip(quota).forEach(this::revoke);
+        return Math.min(quota, announced.size() + queued.size());
+    }
+
+    /** Releases the shards whose start has not begun. */
+    void dropUnstarted() {
+        held.values().stream()
+                .filter(ownership -> ownership.state.compareAndSet(State.QUEUED, State.REVOKED))
+                .forEach(this::drop);
     }
 
     private void revoke(Ownership ownership) {
-        if (ownership.revoked.compareAndSet(false, true)) {
-            calls.execute(() -> {
-                ownership.working = false;
-                if (ownership.announced) {
-                    call(listener::lost, ownership.shard);
-                }
-                release(ownership.shard.hold());
-                held.remove(ownership.shard.name());
-            });
+        State before = ownership.state.getAndSet(State.REVOKED);
+        if (before == State.QUEUED) {
+            drop(ownership);
+        } else if (before == State.ANNOUNCED) {
+            toStop.add(ownership);
+            calls.execute(this::callNext);
         }
+    }
+
+    private void drop(Ownership ownership) {
+        release(ownership.shard.hold());
+        held.remove(ownership.shard.name());
     }
 
     /** Releases all shards without waiting for the listener. */
@@ -132,7 +177,7 @@ final class HeldShards {
         }
     }
 
-    /** Waits for the listener calls that are queued now, and returns whether they finished in time. */
+    /** Waits for as many listener calls as are queued now, and returns whether they finished in time. */
     boolean awaitListener(long nanos) {
         return time.await(time.nanos() + nanos, CompletableFuture.runAsync(() -> {}, calls));
     }

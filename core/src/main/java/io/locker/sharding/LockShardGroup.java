@@ -81,8 +81,13 @@ public final class LockShardGroup implements ShardGroup {
     @Override
     public Map<String, String> owners() {
         Map<String, String> owners = ownerIds(shards);
-        owners.replaceAll((shard, id) -> id.replaceFirst(" [0-9a-f]{16}$", ""));
+        owners.replaceAll((shard, id) -> nameOf(id));
         return Collections.unmodifiableMap(owners);
+    }
+
+    /** Returns the name under which the member with an id has joined. */
+    static String nameOf(String id) {
+        return id.replaceFirst(" [0-9a-f]{16}$", "");
     }
 
     /** Reads the owner's id for those of the given shards that have one. */

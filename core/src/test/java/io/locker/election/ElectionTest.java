@@ -14,6 +14,7 @@ import io.locker.api.Leader;
 import io.locker.api.Leadership;
 import io.locker.api.LeadershipEnd;
 import io.locker.api.LeadershipEnd.Reason;
+import io.locker.api.LockInfo;
 import io.locker.api.Loss;
 import io.locker.internal.DaemonThreads;
 import java.io.IOException;
@@ -142,6 +143,34 @@ class ElectionTest {
                 // as a body does that must not be written so
             }
         }
+    }
+
+    /** The waiter stands for a candidate of an older release, which yields without checking, and is slow to return. */
+    @Test
+    void theOldLeaderWaitsForACandidateThatHasYielded() throws Exception {
+        CountDownLatch goOn = new CountDownLatch(1);
+        Candidate old = joinAndBegin("old", leadership -> awaitThroughInterrupts(goOn));
+        Candidate named = election.join("named");
+        await("the successor waits", () -> election.waiting().size() == 1);
+        CompletableFuture<Hold> turn = scene.client().lock("billing").update().acquireAsync();
+        await("both wait", () -> election.waiting().size() == 2);
+        assertThat(lead(old).handOver("named")).isTrue();
+        scene.meanwhile(named::close);
+        goOn.countDown();
+        await("the waiter has its turn, and the old leader is back", () -> {
+            scene.time.advance(Duration.ofMillis(5));
+            return turn.isDone() && election.waiting().equals(List.of("old"));
+        });
+
+        turn.join().close();
+
+        await("the old leader has yielded", () -> {
+            scene.time.advance(Duration.ofMillis(1));
+            LockInfo lock = client.lock("billing").inspect();
+            return lock.isFree() && lock.waiters().isEmpty();
+        });
+        scene.pass(Duration.ofSeconds(10));
+        assertThat(lead(election.join("returned")).end()).isEmpty();
     }
 
     @Test

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -145,6 +146,124 @@ class ShardGroupTest {
         owning(SHARDS, group.join("a", listener));
 
         assertThat(listener.validWhenLost).containsExactly(true);
+    }
+
+    private List<String> members() {
+        return client.lock("feed/members").inspect().holders().stream()
+                .map(holder -> LockShardGroup.nameOf(holder.purpose()))
+                .toList();
+    }
+
+    /** Lets time pass in steps that are short enough for the members to poll. */
+    private void letPass(Duration time) {
+        long end = scene.time.nanos() + time.toNanos();
+        await("the time has passed", () -> {
+            scene.time.advance(Duration.ofMillis(15));
+            return scene.time.nanos() - end >= 0;
+        });
+    }
+
+    @Test
+    void aLoneMemberBacksOffWhileItsStartsFailAndThenRecovers() {
+        listener.onGain = ShardGroupTest::failToStart;
+        ShardMember member = group.join("a", listener);
+        await("all starts have failed", () -> listener.validWhenLost.size() >= SHARDS);
+
+        letPass(Duration.ofSeconds(20));
+
+        assertThat(listener.validWhenLost).hasSizeLessThan(SHARDS + 7);
+        listener.onGain = () -> {};
+        owning(SHARDS, member);
+    }
+
+    private static void failToStart() {
+        throw new IllegalStateException("planted");
+    }
+
+    @Test
+    void aMemberThatBreaksKeepsItsWorkingShardsAndLeavesTheRestToOthers() {
+        ShardMember first = group.join("a", listener);
+        ShardMember second = joinSecond();
+        ShardMember third = scene.client().shards("feed", SHARDS).join("c", new Recorder());
+        await(
+                "each owns two",
+                () -> Stream.of(first, second, third)
+                        .allMatch(one -> one.owned().size() == 2));
+        List<OwnedShard> working = first.owned();
+        listener.onGain = ShardGroupTest::failToStart;
+
+        scene.meanwhile(third::close);
+
+        owning(4, second);
+        assertThat(first.owned()).containsExactlyInAnyOrderElementsOf(working);
+        listener.onGain = () -> {};
+        await("the member has rejoined", () -> members().size() == 2);
+    }
+
+    @Test
+    void aLostShardIsStoppedBeforeFurtherShardsAreStarted() {
+        List<OwnedShard> started = new CopyOnWriteArrayList<>();
+        List<Integer> startsBeforeStop = new CopyOnWriteArrayList<>();
+        HeldShards held = new HeldShards(
+                new ShardListener() {
+                    @Override
+                    public void gained(OwnedShard shard) {
+                        started.add(shard);
+                        unblock.join();
+                    }
+
+                    @Override
+                    public void lost(OwnedShard shard) {
+                        startsBeforeStop.add(started.size());
+                    }
+                },
+                scene.time,
+                new ShardWarnings(scene.time, ""));
+        for (String shard : List.of("x", "y", "z")) {
+            held.add(new OwnedShard(shard, client.lock(shard).tryAcquire().orElseThrow()));
+        }
+        await("a start is in progress", () -> started.size() == 1);
+
+        started.get(0).hold().close();
+        assertThat(held.trimTo(3)).isEqualTo(2);
+        unblock.complete(true);
+
+        await("the others have started", () -> started.size() == 3);
+        assertThat(startsBeforeStop).containsExactly(1);
+    }
+
+    @Test
+    void theRunsOfACrashingMemberTakeOnlyOneQuota() {
+        ShardMember healthy = owning(SHARDS, group.join("a", listener));
+        for (int run = 0; run < 3; run++) {
+            AtomicBoolean crashed = new AtomicBoolean();
+            ShardMember crashing = scene.client(() -> crashed.get() && !unblock.isDone())
+                    .shards("feed", SHARDS)
+                    .join("b", new Recorder());
+            if (run == 0) {
+                owning(3, crashing);
+            } else {
+                letPass(Duration.ofSeconds(5));
+            }
+            crashed.set(true);
+        }
+
+        assertThat(members()).containsExactlyInAnyOrder("a", "b");
+        assertThat(healthy.owned()).hasSize(3);
+        ShardMember repaired = joinSecond();
+        scene.pass(ElectionScene.LEASE);
+        owning(3, repaired);
+    }
+
+    @Test
+    void aNamesakeOfALiveMemberJoinsAfterALease() {
+        owning(SHARDS, joinSecond());
+        ShardMember namesake = joinSecond();
+        letPass(Duration.ofSeconds(2));
+
+        scene.pass(ElectionScene.LEASE);
+
+        owning(3, namesake);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.locker.testkit.check.ResourceAccess.Kind;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
 import io.locker.testkit.resource.MemoryFencedResource;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** One leader at a time: who leads, how that ends, and who is told. */
@@ -198,6 +200,34 @@ abstract class ElectionContract extends ContractPart {
         Await.until("it is seen", () -> election.leader().map(Leader::name).equals(Optional.of("other")));
         other.close();
         assertThat(lead(old).token()).isGreaterThan(leadership.token());
+    }
+
+    @Test
+    void aHandOverToACandidateThatHasLeftCostsNobodyItsTurn() {
+        fixture().requires(Fault.SLOW_REPLIES);
+        Election election = election("a");
+        CountDownLatch goOn = new CountDownLatch(1);
+        Candidate old = joinAndBegin(election, "old", mine -> {
+            mine.awaitEnd();
+            goOn.await();
+        });
+        Candidate named = joinBehind(election, "named", 0);
+        Client slow = fixture().client("slow");
+        Candidate next = joinBehind(electionOf(slow), "next", 1);
+        Candidate last = joinBehind(election, "last", 2);
+        slow.faults().delayReplies(Duration.ofMillis(300));
+
+        assertThat(lead(old).handOver("named")).isTrue();
+        named.close();
+        Await.until("the successor has left", () -> election.waiting().size() == 2);
+        goOn.countDown();
+
+        Await.until(
+                "somebody leads",
+                () -> Stream.of(old, next, last)
+                        .anyMatch(one -> one.leadership().isPresent()));
+        assertThat(next.leadership()).isPresent();
+        slow.faults().delayReplies(Duration.ZERO);
     }
 
     @Test
