@@ -28,6 +28,9 @@ final class RedisPrimaryConnection implements AutoCloseable {
     /** A user who really lacks a permission must not cause a new connection with every call. */
     private static final long LOGIN_INTERVAL = TimeUnit.SECONDS.toNanos(5);
 
+    /** Each timeout closes the connection, so many callers whose deadlines differ would reconnect all the time. */
+    private static final long RECONNECT_INTERVAL = TimeUnit.SECONDS.toNanos(1);
+
     private final RedisPrimaryFinder finder;
 
     private final Listener listener;
@@ -42,6 +45,11 @@ final class RedisPrimaryConnection implements AutoCloseable {
     /** When a denied request may next replace the connection. */
     private volatile long nextLogin;
 
+    private volatile long connectedAt;
+
+    /** When a connection may replace the one that has timed out. */
+    private volatile long nextConnect;
+
     private volatile boolean closed;
 
     RedisPrimaryConnection(RedisPrimaryFinder finder, Listener listener, Duration timeout, TimeSource time) {
@@ -50,6 +58,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
         this.timeout = timeout.toNanos();
         this.time = time;
         nextLogin = time.nanos();
+        nextConnect = nextLogin;
     }
 
     /** Receives the events that concern the client's other connections too. */
@@ -95,15 +104,16 @@ final class RedisPrimaryConnection implements AutoCloseable {
      * @throws OutcomeUnknownException if something may have been changed, or may be changed later
      */
     <T> T run(Repeatability effect, Work<T> work) {
-        return run(effect, time.nanos() + timeout, work);
+        return run(effect, timeout, work);
     }
 
     /** As {@link #run(Repeatability, Work)}, with another timeout. */
     <T> T run(Repeatability effect, Duration limit, Work<T> work) {
-        return run(effect, time.nanos() + limit.toNanos(), work);
+        return run(effect, limit.toNanos(), work);
     }
 
-    private <T> T run(Repeatability effect, long deadline, Work<T> work) {
+    private <T> T run(Repeatability effect, long limit, Work<T> work) {
+        long deadline = time.nanos() + limit;
         boolean loggedInAgain = false;
         for (int attempt = 1; ; attempt++) {
             LockException failure;
@@ -112,6 +122,9 @@ final class RedisPrimaryConnection implements AutoCloseable {
                 try {
                     return follow(work, found, deadline);
                 } catch (BrokenConnectionException e) {
+                    if (e.kind() == DeliveryStatus.TIMED_OUT) {
+                        nextConnect = connectedAt + Math.min(RECONNECT_INTERVAL, limit / 2);
+                    }
                     failure = failed(effect, e, found);
                 } catch (RedisErrorReplyException e) {
                     failure = refused(effect, e, found);
@@ -278,7 +291,18 @@ final class RedisPrimaryConnection implements AutoCloseable {
     }
 
     private FoundPrimary connect(long deadline) {
-        return connect(deadline, finder::find);
+        return connect(deadline, this::findUnlessTimedOut);
+    }
+
+    private FoundPrimary findUnlessTimedOut(long deadline) {
+        FoundPrimary last = current;
+        if (last != null && time.nanos() - nextConnect < 0) {
+            throw new BackendUnavailableException(
+                    "Redis did not respond in time to an earlier request. address="
+                            + last.server().node(),
+                    null);
+        }
+        return finder.find(deadline);
     }
 
     private FoundPrimary connect(long deadline, LongFunction<FoundPrimary> search) {
@@ -299,6 +323,7 @@ final class RedisPrimaryConnection implements AutoCloseable {
                     found.wire().retire();
                 }
                 found = search.apply(deadline);
+                connectedAt = time.nanos();
                 current = found;
                 closeReceiver();
                 listener.primaryFound(found.server().node());

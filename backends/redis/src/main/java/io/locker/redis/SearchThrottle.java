@@ -3,8 +3,8 @@ package io.locker.redis;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.Backoff;
 import io.locker.internal.Credentials;
+import io.locker.internal.LoginBackoff;
 import io.locker.spi.TimeSource;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,55 +13,42 @@ import org.jspecify.annotations.Nullable;
  * search is due, callers get the error of the last one. Thread-safe.
  */
 final class SearchThrottle {
-    private static final Backoff AFTER_OUTAGE = Backoff.ofMillis(5, 500);
-    private static final Backoff AFTER_REFUSAL = Backoff.ofMillis(100, 5_000);
+    private static final Backoff PAUSE = Backoff.ofMillis(5, 500);
 
     private final Credentials login;
+    private final LoginBackoff refusals;
     private final TimeSource time;
     private volatile @Nullable FailedSearch last;
 
-    /** The last of several failed searches in a row. The password is known if the one before it was refused. */
-    private static final class FailedSearch {
-        private final BackendUnavailableException error;
-        private final int count;
-        private final long started;
-        private final @Nullable String password;
-
-        FailedSearch(BackendUnavailableException error, int count, long started, @Nullable String password) {
-            this.error = error;
-            this.count = count;
-            this.started = started;
-            this.password = password;
-        }
-    }
+    /** The last of several failed searches in a row. */
+    private record FailedSearch(BackendUnavailableException error, int count, long started) {}
 
     SearchThrottle(Credentials login, TimeSource time) {
         this.login = login;
         this.time = time;
+        refusals = new LoginBackoff(time);
     }
 
-    /** Runs a search if one is due. A new password need not wait because an old one was refused. */
+    /** Runs a search if one is due. */
     <T> T run(Supplier<T> search) {
         FailedSearch before = last;
         long now = time.nanos();
+        if (before != null && now - before.started() < PAUSE.delay(before.count())) {
+            throw copyOf(before.error());
+        }
+        // Reading a password may be costly, so this class does it only after a refusal.
         String password = null;
-        if (before != null) {
-            demandPause(before, AFTER_OUTAGE, now);
-            if (!before.error.mayPass()) {
-                password = login.password();
-                if (Objects.equals(password, before.password)) {
-                    demandPause(before, AFTER_REFUSAL, now);
-                }
-            }
+        if (before != null && !before.error().mayPass()) {
+            password = login.password();
+            refusals.check(password);
         }
         try {
             T found = search.get();
             reset();
             return found;
         } catch (BackendUnavailableException e) {
-            // A refusal that follows a long outage starts with a short pause.
-            boolean continues = before != null && before.error.mayPass() == e.mayPass();
-            last = new FailedSearch(e, before != null && continues ? before.count + 1 : 1, now, password);
+            refusals.failed(password, e);
+            last = new FailedSearch(e, before == null ? 1 : before.count() + 1, now);
             throw e;
         }
     }
@@ -69,15 +56,13 @@ final class SearchThrottle {
     /** Lets the next search start at once, because the primary was reached. */
     void reset() {
         last = null;
+        refusals.succeeded();
     }
 
-    private static void demandPause(FailedSearch search, Backoff backoff, long now) {
-        if (now - search.started < backoff.delay(search.count)) {
-            BackendUnavailableException error = search.error;
-            String message = String.valueOf(error.getMessage());
-            throw error.mayPass()
-                    ? new BackendUnavailableException(message, error.getCause())
-                    : BackendUnavailableException.lasting(message, error.getCause());
-        }
+    private static BackendUnavailableException copyOf(BackendUnavailableException error) {
+        String message = String.valueOf(error.getMessage());
+        return error.mayPass()
+                ? new BackendUnavailableException(message, error.getCause())
+                : BackendUnavailableException.lasting(message, error.getCause());
     }
 }

@@ -1,8 +1,11 @@
 package io.locker.redis;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.outage.BlockedWrites;
 import io.locker.testkit.outage.OutageCluster;
 import io.locker.testkit.outage.OutageContract;
+import io.locker.testkit.outage.PasswordLogin;
+import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.ServerLaunchConfig;
 import io.locker.testkit.server.TestServer;
@@ -15,6 +18,41 @@ class RedisOutageTest extends OutageContract {
     @Override
     protected ServerLaunchConfig server() {
         return RedisLaunchConfig.PLAIN.with("--appendonly", "yes");
+    }
+
+    @Override
+    protected BlockedWrites blockWrites(TestServer server, FaultProxy proxy) {
+        ask(server, "CLIENT", "PAUSE", "600000", "WRITE");
+        return () -> ask(server, "CLIENT", "UNPAUSE");
+    }
+
+    @Override
+    protected int openConnections(TestServer server, FaultProxy proxy) {
+        try (RedisConsole console = RedisConsole.of(server.port())) {
+            return Integer.parseInt(console.fact("clients", "connected_clients")) - 1;
+        }
+    }
+
+    @Override
+    protected int connectionLimit() {
+        return 3;
+    }
+
+    @Override
+    protected void closeIdleConnections(TestServer server, FaultProxy proxy) {
+        ask(server, "CLIENT", "KILL", "USER", "default", "SKIPME", "yes");
+    }
+
+    @Override
+    protected Optional<PasswordLogin> passwordLogin(TestServer server) {
+        ask(server, "ACL", "SETUSER", "app", "on", ">secret", "~*", "&*", "+@all");
+        return Optional.of(new PasswordLogin("redis://app@127.0.0.1:" + server.port(), server.port(), "secret"));
+    }
+
+    private static void ask(TestServer server, String... command) {
+        try (RedisConsole console = RedisConsole.of(server.port())) {
+            console.ask(command);
+        }
     }
 
     @Override

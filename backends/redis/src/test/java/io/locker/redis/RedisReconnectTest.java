@@ -15,8 +15,12 @@ import io.locker.testkit.Await;
 import io.locker.testkit.WakeRecorder;
 import io.locker.testkit.server.FaultProxy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a client opens a new connection, and when it does not. */
@@ -129,6 +133,31 @@ final class RedisReconnectTest extends RedisFaultTestBase {
 
             configure("ACL", "SETUSER", "default", "-hgetall");
             assertLasting(() -> take(store), "lacks a permission");
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void manyCallersThatTimeOutDoNotReconnectOneByOne() throws Exception {
+        open().close();
+        try (FaultProxy counter = new FaultProxy(server().port());
+                StoreBackend store =
+                        RedisTestStore.open("redis://127.0.0.1:" + counter.port(), SHORT.multipliedBy(2))) {
+            configure("CLIENT", "PAUSE", "600000", "WRITE");
+            long begin = System.nanoTime();
+            List<FutureTask<?>> callers = new ArrayList<>();
+            for (int caller = 0; caller < 20; caller++) {
+                FutureTask<?> read = new FutureTask<>(() -> nothingChanged(() -> store.read(NAME)));
+                callers.add(read);
+                new Thread(read).start();
+                Await.letPass(Duration.ofMillis(100));
+            }
+            for (FutureTask<?> read : callers) {
+                Await.get(read);
+            }
+
+            long seconds = Duration.ofNanos(System.nanoTime() - begin).toSeconds();
+            assertThat((long) counter.connections()).isLessThanOrEqualTo(seconds + 3);
         }
     }
 

@@ -41,8 +41,8 @@ final class SearchThrottleTest {
     }
 
     @Test
-    void aRefusedLoginIsRepeatedEveryFiveSeconds() {
+    void aRefusedLoginIsRepeatedEveryFourSeconds() {
         assertThat(searchesInTenSeconds(refusal)).isLessThan(10);
-        assertThat(searchesInTenSeconds(refusal)).isEqualTo(2);
+        assertThat(searchesInTenSeconds(refusal)).isBetween(2, 3);
     }
 }
