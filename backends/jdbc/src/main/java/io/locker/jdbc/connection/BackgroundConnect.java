@@ -38,6 +38,9 @@ final class BackgroundConnect {
         try {
             return result.join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof RuntimeException bug) {
+                throw bug;
+            }
             throw e.getCause() instanceof SQLException failure ? failure : new SQLException(e.getCause());
         }
     }

@@ -2,12 +2,15 @@ package io.locker.jdbc.connection;
 
 import io.locker.internal.DaemonThreads;
 import io.locker.jdbc.connection.ConnectionOpener.Opened;
+import io.locker.spi.TimeSource;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -18,18 +21,34 @@ import org.jspecify.annotations.Nullable;
  * A pool of a client's own connections, which are opened on demand. Heartbeats do not count against the limit for
  * requests.
  *
- * <p>The pool does not validate a connection before use, which would cost a round trip. Instead, one failure discards
- * all idle connections, and makes those in use suspect. Suspects are aborted when a new connection succeeds. Until then
- * the server may merely have stalled, and their responses can still arrive.
+ * <p>The pool validates only a connection that was idle for a second, because that costs a round trip. One failure
+ * discards all idle connections, and makes those in use suspect. Suspects are aborted when a new connection succeeds.
+ * Until then the server may merely have stalled, and their responses can still arrive.
+ *
+ * <p>A discarded connection counts against the limit until the server has ended it. The pool finds that out through a
+ * new connection, so it can briefly exceed the limit by one for requests and one for heartbeats.
  */
 public final class ConnectionPool implements ConnectionSource {
     /** After this time an idle connection is closed, unless it is the last one. */
     private static final long MAX_IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** After this time a server or a firewall may have closed an idle connection. */
+    private static final long VALIDATE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long {@link #close} waits for the end of abandoned connections, which matters if the process exits. */
+    private static final long CLEAN_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final ConnectionOpener opener;
+    private final Dialect dialect;
     private final int maxRequests;
     private final Semaphore requests;
     private final Semaphore heartbeats = new Semaphore(1, true);
+
+    /** Lets one request at a time replace abandoned connections. */
+    private final Semaphore replacing = new Semaphore(1, true);
+
+    private final LoginThrottle logins = new LoginThrottle();
+    private final AbandonedConnections abandoned;
     private final Set<Loan> loans = ConcurrentHashMap.newKeySet();
     private final ReentrantLock mutex = new ReentrantLock();
 
@@ -38,27 +57,36 @@ public final class ConnectionPool implements ConnectionSource {
 
     private volatile boolean closed;
 
-    public ConnectionPool(ConnectionOpener opener, int maxRequests) {
+    public ConnectionPool(ConnectionOpener opener, Dialect dialect, int maxRequests) {
         this.opener = opener;
+        this.dialect = dialect;
         this.maxRequests = maxRequests;
         requests = new Semaphore(maxRequests, true);
+        abandoned = new AbandonedConnections(dialect);
     }
 
+    /** What a connection is lent for. */
+    private enum Role {
+        REQUEST,
+        HEARTBEAT,
+        LISTENER
+    }
+
+    /** An open connection, with its host and its {@linkplain Dialect marker}. */
+    private record OwnConnection(Connection connection, String host, String marker) {}
+
     /** A connection that is not in use. */
-    private record IdleConnection(Opened opened, long since) {}
+    private record IdleConnection(OwnConnection own, long since) {}
 
     @Override
     public BorrowedConnection borrow(Purpose use, long deadline) throws SQLException {
+        Role role = use == Purpose.REQUEST ? Role.REQUEST : Role.HEARTBEAT;
         Semaphore permit = acquirePermit(use, deadline);
         Loan loan = null;
         try {
-            Opened reused = takeIdle();
-            if (reused != null && use == Purpose.HEARTBEAT && opener.isAbandoned(reused.host())) {
-                discardWithOthers(reused, true);
-                reused = null;
-            }
-            loan = new Loan(reused == null ? open(deadline, false) : reused, permit, reused == null, false);
-            loans.add(loan);
+            OwnConnection reused = reuse(use, deadline);
+            loan = reused == null ? openOrReuse(role, deadline) : lend(reused, role, false);
+            loan.permit = permit;
             return loan;
         } finally {
             if (loan == null && permit != null) {
@@ -67,11 +95,45 @@ public final class ConnectionPool implements ConnectionSource {
         }
     }
 
+    /** A heartbeat is safe to repeat and leaves time for that, so its connection needs no validation. */
+    private @Nullable OwnConnection reuse(Purpose use, long deadline) {
+        IdleConnection latest = takeIdle();
+        if (latest == null) {
+            return null;
+        }
+        OwnConnection own = latest.own();
+        boolean heartbeat = use == Purpose.HEARTBEAT;
+        boolean usable = heartbeat
+                ? !opener.isAbandoned(own.host())
+                : System.nanoTime() - latest.since() < VALIDATE_AFTER_NANOS || responds(own, deadline);
+        if (!usable) {
+            discardWithOthers(own, heartbeat);
+        }
+        return usable ? own : null;
+    }
+
+    /** Waits for half of the time, and leaves the other half to a new connection. */
+    private boolean responds(OwnConnection own, long deadline) {
+        try (Statement statement = own.connection().createStatement()) {
+            Connections.setDeadline(own.connection(), fractionOf(deadline, 2));
+            return statement.execute(Dialect.comment(own.marker()) + "select 1");
+        } catch (SQLException e) {
+            if (Connections.isSilence(e)) {
+                opener.reportSilent(own.host());
+            }
+            return false;
+        }
+    }
+
+    private static long fractionOf(long deadline, int divisor) {
+        long now = System.nanoTime();
+        return now + (deadline - now) / divisor;
+    }
+
     /** Heartbeats of several sessions take turns, but one that has waited a tenth of its time needs no permit. */
     private @Nullable Semaphore acquirePermit(Purpose use, long deadline) throws SQLException {
         if (use != Purpose.REQUEST) {
-            long now = System.nanoTime();
-            return tryAcquire(heartbeats, now + (deadline - now) / 10) ? heartbeats : null;
+            return tryAcquire(heartbeats, fractionOf(deadline, 10)) ? heartbeats : null;
         }
         if (!tryAcquire(requests, deadline)) {
             throw new SQLException("Other requests of this client are using all its connections.");
@@ -98,9 +160,7 @@ public final class ConnectionPool implements ConnectionSource {
 
     @Override
     public BorrowedConnection openToKeep(long deadline) throws SQLException {
-        Loan loan = new Loan(open(deadline, true), null, true, true);
-        loans.add(loan);
-        return loan;
+        return open(Role.LISTENER, deadline);
     }
 
     @Override
@@ -113,33 +173,97 @@ public final class ConnectionPool implements ConnectionSource {
         return false;
     }
 
-    private Opened open(long deadline, boolean listener) throws SQLException {
+    /** A server that accepts no further login can still serve a connection that another request has returned. */
+    private Loan openOrReuse(Role role, long deadline) throws SQLException {
+        boolean exclusive =
+                role == Role.REQUEST && !abandoned.isEmpty() && tryAcquire(replacing, fractionOf(deadline, 2));
+        try {
+            return open(role, deadline);
+        } catch (SQLException e) {
+            IdleConnection returned = deadline - System.nanoTime() > 0 ? takeIdle() : null;
+            if (returned == null) {
+                throw e;
+            }
+            return lend(returned.own(), role, false);
+        } finally {
+            if (exclusive) {
+                replacing.release();
+            }
+        }
+    }
+
+    private Loan open(Role role, long deadline) throws SQLException {
+        return logins.attempt(deadline, () -> lend(connect(role, deadline), role, true));
+    }
+
+    private OwnConnection connect(Role role, long deadline) throws SQLException {
         if (closed) {
             throw new SQLException("The backend is closed.");
         }
-        Opened opened = listener ? opener.openListener(deadline) : opener.open(deadline);
+        Opened opened = role == Role.LISTENER ? opener.openListener(deadline) : opener.open(deadline);
+        OwnConnection own = null;
+        try {
+            abortSuspects();
+            Connections.setDeadline(opened.connection(), deadline);
+            String marker = dialect.attach(opened.connection(), false);
+            abandoned.makeRoom(opened.connection(), () -> room(role), deadline);
+            own = new OwnConnection(opened.connection(), opened.host(), marker);
+            return own;
+        } finally {
+            if (own == null) {
+                inBackground(() -> Connections.closeQuietly(opened.connection()));
+            }
+        }
+    }
+
+    private void abortSuspects() {
         for (Loan loan : List.copyOf(loans)) {
             if (loan.suspect && loans.remove(loan)) {
+                abandoned.add(loan.own.marker());
                 inBackground(() -> Connections.abortQuietly(loan.connection()));
             }
         }
-        return opened;
+    }
+
+    /** Returns how many more connections the limit allows. Requests never take the room of heartbeats. */
+    private int room(Role role) {
+        return switch (role) {
+            case REQUEST -> maxRequests - lent(Role.REQUEST);
+            case HEARTBEAT -> maxRequests + 1 - lent(Role.REQUEST) - lent(Role.HEARTBEAT);
+            case LISTENER -> Integer.MAX_VALUE;
+        };
+    }
+
+    private int lent(Role role) {
+        return (int) loans.stream().filter(loan -> loan.role == role).count();
+    }
+
+    private Loan lend(OwnConnection own, Role role, boolean fresh) {
+        Loan loan = new Loan(own, role, fresh);
+        loans.add(loan);
+        return loan;
     }
 
     /** A request notices a reset by itself, but not silence. The listener sends nothing, so it may notice neither. */
-    private void discardWithOthers(Opened failed, boolean includingRequests) {
+    private void discardWithOthers(OwnConnection failed, boolean includingRequests) {
         for (Loan loan : loans) {
-            if (loan.opened.host().equals(failed.host()) && (includingRequests || loan.listener)) {
+            if (loan.own.host().equals(failed.host()) && (includingRequests || loan.role == Role.LISTENER)) {
                 loan.suspect = true;
             }
         }
-        for (Opened next = failed; next != null; next = takeIdle()) {
-            discard(next);
+        abandon(failed);
+        for (IdleConnection next = takeIdle(); next != null; next = takeIdle()) {
+            abandon(next.own());
         }
     }
 
-    private static void discard(Opened opened) {
-        inBackground(() -> Connections.closeQuietly(opened.connection()));
+    private void abandon(OwnConnection own) {
+        abandoned.add(own.marker());
+        discard(own);
+    }
+
+    private static void discard(OwnConnection own) {
+        inBackground(() -> Connections.closeQuietly(own.connection()));
     }
 
     /** Closing a TLS socket can wait for a silent peer. */
@@ -147,69 +271,87 @@ public final class ConnectionPool implements ConnectionSource {
         DaemonThreads.start("locker-jdbc-discard", closing);
     }
 
-    private @Nullable Opened takeIdle() {
+    private @Nullable IdleConnection takeIdle() {
         mutex.lock();
         try {
-            IdleConnection latest = idle.poll();
-            return latest == null ? null : latest.opened();
+            return idle.poll();
         } finally {
             mutex.unlock();
         }
     }
 
-    private void putIdle(Opened opened) {
+    private void putIdle(OwnConnection own) {
         long now = System.nanoTime();
         IdleConnection expired;
         mutex.lock();
         try {
-            idle.push(new IdleConnection(opened, now));
+            idle.push(new IdleConnection(own, now));
             expired = now - idle.getLast().since() < MAX_IDLE_NANOS ? null : idle.removeLast();
         } finally {
             mutex.unlock();
         }
         if (expired != null) {
-            discard(expired.opened());
+            discard(expired.own());
         }
         if (closed) {
-            close();
+            closeIdleNow();
         }
     }
 
     @Override
     public void closeIdle() {
-        for (Opened next = takeIdle(); next != null; next = takeIdle()) {
-            discard(next);
+        for (IdleConnection next = takeIdle(); next != null; next = takeIdle()) {
+            discard(next.own());
+        }
+    }
+
+    private void closeIdleNow() {
+        for (IdleConnection next = takeIdle(); next != null; next = takeIdle()) {
+            Connections.closeQuietly(next.own().connection());
         }
     }
 
     @Override
     public void close() {
+        boolean first = !closed;
         closed = true;
         opener.close();
-        for (Opened next = takeIdle(); next != null; next = takeIdle()) {
-            Connections.closeQuietly(next.connection());
+        closeIdleNow();
+        if (first && !abandoned.isEmpty() && !logins.isFailing()) {
+            boolean unused = TimeSource.system()
+                    .await(
+                            System.nanoTime() + CLEAN_UP_NANOS,
+                            CompletableFuture.runAsync(this::terminateAbandoned, ConnectionPool::inBackground));
+        }
+    }
+
+    private void terminateAbandoned() {
+        long deadline = System.nanoTime() + 10 * CLEAN_UP_NANOS;
+        try (Connection connection = opener.open(deadline).connection()) {
+            int unused = abandoned.terminate(connection, deadline);
+        } catch (SQLException e) {
+            // The server ends them itself when their requests are no longer blocked.
         }
     }
 
     /** A connection in use. The listener's connection is never reused. */
     private final class Loan implements BorrowedConnection {
-        private final Opened opened;
-        private final @Nullable Semaphore permit;
+        private final OwnConnection own;
+        private final Role role;
         private final boolean fresh;
-        private final boolean listener;
+        private @Nullable Semaphore permit;
         private volatile boolean suspect;
         private boolean silent;
 
-        Loan(Opened opened, @Nullable Semaphore permit, boolean fresh, boolean listener) {
-            this.opened = opened;
-            this.permit = permit;
+        Loan(OwnConnection own, Role role, boolean fresh) {
+            this.own = own;
+            this.role = role;
             this.fresh = fresh;
-            this.listener = listener;
         }
 
         @Override
         public Connection connection() {
-            return opened.connection();
+            return own.connection();
         }
 
         @Override
@@ -221,21 +363,23 @@ public final class ConnectionPool implements ConnectionSource {
         public void reportSilent() {
             silent = true;
             if (!suspect) {
-                opener.reportSilent(opened.host());
+                opener.reportSilent(own.host());
             }
         }
 
         @Override
         public void end(boolean usable) {
-            loans.remove(this);
-            if (listener) {
+            boolean aborted = !loans.remove(this);
+            if (role == Role.LISTENER) {
                 Connections.abortQuietly(connection());
+            } else if (aborted || (suspect && usable)) {
+                discard(own);
             } else if (suspect) {
-                discard(opened);
+                abandon(own);
             } else if (usable) {
-                putIdle(opened);
+                putIdle(own);
             } else {
-                discardWithOthers(opened, silent);
+                discardWithOthers(own, silent);
             }
             if (permit != null) {
                 permit.release();

@@ -1,11 +1,59 @@
 package io.locker.jdbc.connection;
 
+import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
-/** Utility methods that close a connection and ignore any errors. */
+/** Utility methods for JDBC connections and their errors. */
 public final class Connections {
+    private static final int MAX_CAUSES = 20;
+
     private Connections() {}
+
+    /** Limits the wait for each response to the time until a deadline, and returns that time in milliseconds. */
+    public static int setDeadline(Connection connection, long deadline) throws SQLException {
+        int millis = millisUntil(deadline);
+        connection.setNetworkTimeout(Runnable::run, millis);
+        return millis;
+    }
+
+    /** Returns at least one, because drivers treat zero as no limit. */
+    public static int millisUntil(long deadline) {
+        long millis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+        return (int) Math.max(1, Math.min(millis, Integer.MAX_VALUE));
+    }
+
+    /** Returns whether the server did not respond in time. */
+    public static boolean isSilence(SQLException e) {
+        return hasCause(e, SocketTimeoutException.class);
+    }
+
+    /** Returns whether the driver reports a failure of the connection, rather than an error of a statement. */
+    public static boolean isBroken(SQLException e) {
+        return String.valueOf(e.getSQLState()).startsWith("08") || hasCause(e, IOException.class);
+    }
+
+    public static boolean hasCause(Throwable e, Class<? extends Throwable> type) {
+        return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(type::isInstance);
+    }
+
+    /**
+     * Calls the application's data source. Pools and credential providers report outages with unchecked exceptions, so
+     * these are wrapped. An unchecked exception from Locker's own code is a bug, and must not be wrapped.
+     */
+    static Connection obtain(BackgroundConnect.Call<Connection> dataSource) throws SQLException {
+        try {
+            return dataSource.connect();
+        } catch (RuntimeException e) {
+            throw new SQLException(e);
+        }
+    }
 
     public static void closeQuietly(Connection connection) {
         try {

@@ -2,17 +2,25 @@ package io.locker.jdbc.connection;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import javax.sql.DataSource;
 
 /** A source that borrows connections from the application's pool and returns them with their original settings. */
 public final class DataSourceConnections implements ConnectionSource {
+    /** The number of abandoned connections at which Locker stops borrowing: one for requests, one for heartbeats. */
+    private static final int MAX_ABANDONED = 2;
+
     private final DataSource dataSource;
     private final Dialect dialect;
+    private final Duration timeout;
+    private final AbandonedConnections abandoned;
     private volatile boolean closed;
 
-    public DataSourceConnections(DataSource dataSource, Dialect dialect) {
+    public DataSourceConnections(DataSource dataSource, Dialect dialect, Duration timeout) {
         this.dialect = dialect;
         this.dataSource = dataSource;
+        this.timeout = timeout;
+        abandoned = new AbandonedConnections(dialect);
     }
 
     @Override
@@ -24,15 +32,19 @@ public final class DataSourceConnections implements ConnectionSource {
         if (closed) {
             throw new SQLException("The backend is closed.");
         }
-        Connection connection = dataSource.getConnection();
+        Connection connection = Connections.obtain(dataSource::getConnection);
+        BorrowedDataSourceConnection loan = null;
         boolean lent = false;
         try {
-            BorrowedDataSourceConnection loan = new BorrowedDataSourceConnection(connection);
+            loan = new BorrowedDataSourceConnection(connection);
+            loan.attach(System.nanoTime() + timeout.toNanos());
             lent = true;
             return loan;
         } finally {
-            if (!lent) {
+            if (loan == null) {
                 connection.close();
+            } else if (!lent) {
+                loan.end(true);
             }
         }
     }
@@ -57,6 +69,7 @@ public final class DataSourceConnections implements ConnectionSource {
         private final Connection connection;
         private final boolean committedByItself;
         private final int networkTimeout;
+        private volatile String marker = Dialect.UNMARKED;
 
         BorrowedDataSourceConnection(Connection connection) throws SQLException {
             this.connection = connection;
@@ -66,6 +79,12 @@ public final class DataSourceConnections implements ConnectionSource {
                 refuseOpenTransaction();
                 connection.setAutoCommit(true);
             }
+        }
+
+        void attach(long deadline) throws SQLException {
+            Connections.setDeadline(connection, deadline);
+            marker = dialect.attach(connection, true);
+            abandoned.makeRoom(connection, () -> MAX_ABANDONED, deadline);
         }
 
         /** To switch to autocommit would commit what the program has begun. */
@@ -93,16 +112,30 @@ public final class DataSourceConnections implements ConnectionSource {
         public void end(boolean usable) {
             try (Connection ending = connection) {
                 if (usable) {
-                    ending.setNetworkTimeout(Runnable::run, networkTimeout);
-                    if (!committedByItself) {
-                        ending.setAutoCommit(false);
-                    }
+                    restoreSettings();
                 } else {
-                    ending.abort(Runnable::run);
+                    abandon();
                 }
             } catch (SQLException e) {
                 // The answer of the request stands, and the pool finds out what is wrong with its connection.
             }
+        }
+
+        private void restoreSettings() throws SQLException {
+            Connections.setDeadline(connection, System.nanoTime() + timeout.toNanos());
+            dialect.detach(connection, marker);
+            if (!committedByItself) {
+                connection.setAutoCommit(false);
+            }
+            connection.setNetworkTimeout(Runnable::run, networkTimeout);
+        }
+
+        /** A connection that the pool could hand out again must never be ended at the server. */
+        private void abandon() throws SQLException {
+            if (!connection.isClosed()) {
+                connection.abort(Runnable::run);
+            }
+            abandoned.add(marker);
         }
     }
 }

@@ -36,7 +36,8 @@ final class DataSourceOpener implements ConnectionOpener {
         Opened ready = spare.getAndSet(null);
         return ready != null
                 ? ready
-                : BackgroundConnect.before(deadline, () -> prepare(currentHost.get(), factory.connect()), this::keep);
+                : BackgroundConnect.before(
+                        deadline, () -> prepare(currentHost.get(), Connections.obtain(factory)), this::keep);
     }
 
     private static Opened prepare(String host, Connection connection) throws SQLException {

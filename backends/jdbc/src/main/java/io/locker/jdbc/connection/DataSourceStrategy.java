@@ -39,8 +39,8 @@ public final class DataSourceStrategy {
             }
         }
         return opener == null
-                ? ReservedConnections.reserve(new DataSourceConnections(source, dialect), listening, timeout)
-                : new ConnectionPool(opener, connections);
+                ? ReservedConnections.reserve(new DataSourceConnections(source, dialect, timeout), listening, timeout)
+                : new ConnectionPool(opener, dialect, connections);
     }
 
     private boolean isUnpooled(Connection sample) throws SQLException {
@@ -64,7 +64,9 @@ public final class DataSourceStrategy {
                 return null;
             }
             own = BackgroundConnect.before(
-                    System.nanoTime() + timeout.toNanos(), hikari::connect, Connections::closeQuietly);
+                    System.nanoTime() + timeout.toNanos(),
+                    () -> Connections.obtain(hikari::connect),
+                    Connections::closeQuietly);
             if (sample == null || identity(own).equals(identity(sample))) {
                 return new DataSourceOpener(hikari::connect, hikari::poolId, own);
             }

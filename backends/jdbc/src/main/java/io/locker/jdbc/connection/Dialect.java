@@ -2,10 +2,23 @@ package io.locker.jdbc.connection;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Set;
 import javax.sql.DataSource;
 
-/** The database-specific and driver-specific operations that Locker needs to use an application's data source. */
+/**
+ * The operations on connections that depend on the database or its driver.
+ *
+ * <p>A <i>marker</i> is a unique text by which one connection can find another at the server. A process or thread id
+ * would not do, because it can belong to another program after a restart or behind a pooler.
+ */
 public interface Dialect {
+    /** The marker of a connection that cannot be found at the server. */
+    String UNMARKED = "";
+
+    /** Returns an SQL comment that shows the marker in the server's list of statements. */
+    static String comment(String marker) {
+        return marker.equals(UNMARKED) ? "" : "/* " + marker + " */ ";
+    }
 
     /** Returns a query for a single string that identifies the user, the database and the server. */
     String identityQuery();
@@ -15,4 +28,17 @@ public interface Dialect {
 
     /** Returns false only if the connection certainly has no open transaction. */
     boolean mayBeInTransaction(Connection connection) throws SQLException;
+
+    /**
+     * Prepares a connection for Locker's requests, and returns its marker.
+     *
+     * @param borrowed whether the connection will return to the application's pool
+     */
+    String attach(Connection connection, boolean borrowed) throws SQLException;
+
+    /** Undoes {@link #attach} before a borrowed connection returns to the application's pool. */
+    default void detach(Connection connection, String marker) throws SQLException {}
+
+    /** Tells the server to end the marked connections where that is safe, and returns those that it still had. */
+    Set<String> terminate(Connection via, Set<String> markers) throws SQLException;
 }

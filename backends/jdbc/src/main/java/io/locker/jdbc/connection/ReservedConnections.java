@@ -37,7 +37,7 @@ final class ReservedConnections implements ConnectionSource {
     private final ReentrantLock mutex = new ReentrantLock(true);
     private final Condition changed = mutex.newCondition();
     private final Thread exchanger = DaemonThreads.create("locker-jdbc-reserve", this::exchangeUntilClosed);
-    private volatile @Nullable SQLException lastFailure;
+    private volatile @Nullable Exception lastFailure;
     private volatile boolean closed;
 
     private ReservedConnections(DataSourceConnections pool, List<BorrowedConnection> reserved, boolean listening) {
@@ -114,7 +114,7 @@ final class ReservedConnections implements ConnectionSource {
                 lastFailure = null;
                 failures = 0;
             } catch (SQLException | RuntimeException e) {
-                lastFailure = e instanceof SQLException failure ? failure : new SQLException(e);
+                lastFailure = e;
                 LockSupport.parkNanos(this, RETRY.delay(++failures));
             }
         }
@@ -177,12 +177,15 @@ final class ReservedConnections implements ConnectionSource {
         }
 
         private SQLException unavailable() {
-            SQLException failure = lastFailure;
+            Exception failure = lastFailure;
             if (closed) {
                 return new SQLException("The backend is closed.");
             }
-            return current == null && failure != null
-                    ? failure
+            if (current == null && failure instanceof RuntimeException bug) {
+                throw bug;
+            }
+            return current == null && failure instanceof SQLException outage
+                    ? outage
                     : new SQLException("No reserved connection became available in time.");
         }
 

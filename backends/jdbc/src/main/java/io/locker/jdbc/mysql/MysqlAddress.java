@@ -40,6 +40,7 @@ final class MysqlAddress {
     /** Passed on unchanged. The driver's other parameters could repeat requests or send them to replicas. */
     private static final Set<String> DRIVER = Set.of(
             "allowPublicKeyRetrieval",
+            "createDatabaseIfNotExist",
             "serverRsaPublicKeyFile",
             "restrictedAuth",
             "servicePrincipalName",
@@ -63,34 +64,40 @@ final class MysqlAddress {
             "serversslcert", "ca",
             "sslcert", "cert",
             "sslkey", "key",
-            "enabledtlsprotocols", "enabledSslProtocolSuites");
+            "enabledtlsprotocols", "enabledSslProtocolSuites",
+            "tlsversions", "enabledSslProtocolSuites");
 
     /** The older switches of the drivers, which {@code sslMode} overrides. */
     private static final Set<String> SWITCHES =
             Set.of("usessl", "requiressl", "verifyservercertificate", "trustservercertificate");
 
-    /** Tuning for other clients. None of them selects a database or protects a connection. */
-    private static final Set<String> IGNORED = Set.of(
-            "autoreconnect",
-            "reconnect",
-            "characterencoding",
-            "charset",
-            "useunicode",
-            "servertimezone",
-            "connectiontimezone",
-            "timezone",
-            "uselegacydatetimecode",
-            "zerodatetimebehavior",
-            "parsetime",
-            "connectionlimit",
-            "pooltimeout",
-            "connecttimeout",
-            "sockettimeout",
-            "cacheprepstmts",
-            "useserverprepstmts",
-            "rewritebatchedstatements",
-            "allowmultiqueries",
-            "permitmysqlscheme");
+    /**
+     * Tuning for other clients, in lower case and without separators. None of it selects a server or a database,
+     * protects a connection, or repeats a request.
+     */
+    private static final Set<String> IGNORED = Set.of("""
+            allowloadlocalinfile allowlocalinfile allowmultiqueries alwayssendsetisolation autocommit autoreconnect
+            autoreconnectforpools blanktablenamemeta cachecallablestmts cachecodecs cachedefaulttimezone cacheprepstmts
+            cacheresultsetmetadata cacheserverconfiguration callablestmtcachesize characterencoding charactersetresults
+            charset collation connectionattributes connectioncollation connectionlimit connectiontimezone
+            connecttimeout continuebatchonerror databaseterm defaultfetchsize disablemariadbdriver disablepipeline
+            donttrackopenresources dumpqueriesonexception elidesetautocommits enablequerytimeouts failoverreadonly
+            forceconnectiontimezonetosession gatherperfmetrics includeinnodbstatusindeadlockexceptions
+            includethreaddumpindeadlockexceptions initialtimeout interactiveclient interpolateparams
+            jdbccomplianttruncation loc logger logslowqueries maintaintimestats maxallowedpacket maxidletime
+            maxpoolsize maxquerysizetolog maxreconnects metadatacachesize minpoolsize multistatements
+            nettimeoutforstreamingresults noaccesstoprocedurebodies nullcatalogmeanscurrent nulldatabasemeanscurrent
+            nullnamepatternmatchesall opentelemetry parsetime permitmysqlscheme pinglobaltxtophysicalconnection pool
+            poolname pooltimeout poolvalidmindelay prepstmtcachesize prepstmtcachesqllimit preserveinstants profilesql
+            readtimeout reconnect registerjmxpool retriesalldown rewritebatchedstatements sendfractionalseconds
+            servertimezone sessionvariables slowquerythresholdmillis sockettimeout tcpabortiveclose tcpkeepalive
+            tcpkeepcount tcpkeepidle tcpkeepinterval tcpnodelay tcprcvbuf tcpsndbuf timeout timezone tinyintisbit
+            transactionisolation transformedbitisboolean useaffectedrows usebulkstmts usebulkstmtsforinserts
+            usecatalogterm usecompression useconfigs usecursorfetch useinformationschema
+            usejdbccomplianttimezoneshift uselegacydatetimecode uselocalsessionstate uselocaltransactionstate
+            usemysqlmetadata useoldaliasmetadatabehavior usereadaheadinput useresetconnection useserverprepstmts
+            usetimezone useunbufferedinput useunicode writetimeout yearisdatetype zerodatetimebehavior
+            """.strip().split("\\s+", 0));
 
     private final BackendUri uri;
     private final List<String> hosts;

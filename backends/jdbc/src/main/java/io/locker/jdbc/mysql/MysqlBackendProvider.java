@@ -40,8 +40,7 @@ public final class MysqlBackendProvider implements BackendProvider {
     public Backend open(OpenRequest request) {
         MysqlAddress address = new MysqlAddress(request.uri(), PasswordSource.of(request));
         try {
-            ConnectionPool pool = new ConnectionPool(
-                    new MysqlConnector(address), address.options().connections());
+            ConnectionPool pool = MysqlConnector.pool(address, address.options().connections());
             return MysqlBackend.open(pool, address.options(), request.uri().toString(), request.requestTimeout());
         } catch (NoClassDefFoundError e) {
             if (!String.valueOf(e.getMessage()).startsWith("org/mariadb/")) {

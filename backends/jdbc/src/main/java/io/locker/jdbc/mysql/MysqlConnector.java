@@ -3,14 +3,15 @@ package io.locker.jdbc.mysql;
 import io.locker.internal.HostRotation;
 import io.locker.internal.HostRotation.Failure;
 import io.locker.jdbc.connection.ConnectionOpener;
+import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.Connections;
+import java.net.ConnectException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import org.mariadb.jdbc.Driver;
 
 /** Connects to the first writable host of an address, with MariaDB's driver. */
@@ -19,12 +20,16 @@ final class MysqlConnector implements ConnectionOpener {
     private final MysqlAddress address;
     private final HostRotation<String> hosts;
 
-    /** Hosts that offered no TLS when the address merely preferred it. A failed connect asks again. */
+    /** The hosts without TLS, if the driver cannot use a {@link GreetedSocket}. A host that was down is asked again. */
     private final Set<String> withoutTls = ConcurrentHashMap.newKeySet();
 
     MysqlConnector(MysqlAddress address) {
         this.address = address;
         hosts = new HostRotation<>(address.hosts(), System::nanoTime);
+    }
+
+    static ConnectionPool pool(MysqlAddress address, int connections) {
+        return new ConnectionPool(new MysqlConnector(address), new MysqlDialect(), connections);
     }
 
     @Override
@@ -34,15 +39,15 @@ final class MysqlConnector implements ConnectionOpener {
             Connection connection = null;
             try {
                 connection = connect(round.host(), round.deadline());
-                new ServerSettings(ServerSettings.QUERY.run(
-                                connection, millisUntil(round.deadline()), ServerSettings::read))
+                int millis = Connections.setDeadline(connection, round.deadline());
+                new ServerSettings(ServerSettings.QUERY.run(connection, millis, ServerSettings::read))
                         .requireOnlyWriter();
+                // The driver knows the effect of init_connect only after a statement.
+                connection.setAutoCommit(true);
                 round.succeeded();
                 return new Opened(connection, round.host());
             } catch (SQLException e) {
-                if (connection == null) {
-                    withoutTls.remove(round.host());
-                } else {
+                if (connection != null) {
                     Connections.closeQuietly(connection);
                 }
                 round.failed(e, kind(e));
@@ -62,26 +67,49 @@ final class MysqlConnector implements ConnectionOpener {
 
     private Connection connect(String host, long deadline) throws SQLException {
         Properties properties = address.properties();
-        properties.setProperty("connectTimeout", Long.toString(millisUntil(deadline)));
+        if (!address.isTlsOptional()) {
+            return logIn(host, properties, deadline);
+        }
+        if (!GreetedSocket.isVisibleToDriver()) {
+            return logInByTrial(host, properties, deadline);
+        }
+        GreetedSocket socket = GreetedSocket.connect(host, deadline);
+        boolean handedOver = false;
+        try {
+            socket.configure(properties);
+            Connection connection = logIn(host, properties, deadline);
+            handedOver = true;
+            return connection;
+        } finally {
+            if (!handedOver) {
+                socket.closeQuietly();
+            }
+        }
+    }
+
+    /** A trial of TLS that fails is a broken handshake, so a refused login does not cause another one. */
+    private Connection logInByTrial(String host, Properties properties, long deadline) throws SQLException {
         boolean plain = withoutTls.contains(host);
         if (plain) {
             properties.setProperty("sslMode", "disable");
         }
         try {
-            return Objects.requireNonNull(driver.connect("jdbc:mariadb://" + host + "/", properties));
+            return logIn(host, properties, deadline);
         } catch (SQLException e) {
-            if (!plain
-                    && address.isTlsOptional()
-                    && String.valueOf(e.getMessage()).contains("ssl not enabled in the server")) {
+            if (!plain && String.valueOf(e.getMessage()).contains("ssl not enabled in the server")) {
                 withoutTls.add(host);
-                return connect(host, deadline);
+                return logInByTrial(host, properties, deadline);
+            }
+            if (Connections.hasCause(e, ConnectException.class)) {
+                withoutTls.remove(host);
             }
             throw e;
         }
     }
 
-    private static long millisUntil(long deadline) {
-        return Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
+    private Connection logIn(String host, Properties properties, long deadline) throws SQLException {
+        properties.setProperty("connectTimeout", Integer.toString(Connections.millisUntil(deadline)));
+        return Objects.requireNonNull(driver.connect("jdbc:mariadb://" + host + "/", properties));
     }
 
     @Override

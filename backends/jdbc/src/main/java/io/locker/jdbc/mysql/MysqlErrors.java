@@ -4,20 +4,23 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.jdbc.connection.Connections;
+import io.locker.jdbc.connection.RequestRunner;
+import io.locker.jdbc.connection.RequestRunner.Fault;
 import java.net.ConnectException;
-import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.sql.SQLException;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Translates errors of the server, the drivers and the network into Locker's exceptions. */
-final class MysqlErrors {
+final class MysqlErrors implements RequestRunner.Errors {
     static final int DUPLICATE_KEY = 1062;
+    static final int NO_SUCH_THREAD = 1094;
+    static final int LOCK_WAIT = 1205;
     static final int DEADLOCK = 1213;
     static final int READ_ONLY = 1290;
     static final int IN_TRANSACTION = 1568;
@@ -26,21 +29,51 @@ final class MysqlErrors {
     static final String UNSUPPORTED = "LK100";
 
     private static final Set<Integer> NO_WRITES = Set.of(READ_ONLY, 1792, 1836);
-    private static final Set<Integer> DENIED = Set.of(1044, 1045, 1130, 1142, 1143, 1227, 1370, 1698);
+
+    /** Includes expired passwords (1820, 1862), and accounts that MySQL (3118, 3955) or MariaDB (4151) has locked. */
+    private static final Set<Integer> DENIED =
+            Set.of(1044, 1045, 1130, 1142, 1143, 1227, 1370, 1698, 1820, 1862, 3118, 3955, 4151);
+
     private static final Set<Integer> MISSING = Set.of(1146, 1305);
+
+    private static final String BLOCKED = "The request timed out waiting for a table lock or another transaction; if a"
+            + " dump is running, give it --single-transaction, or give Locker a database of its own.";
+
+    private static final String USER_LIMIT =
+            "The user has reached a limit on its connections or statements; raise the limits of its account.";
+
+    private static final String NO_SPACE = "The MySQL server is out of disk space; free some space and try again.";
 
     /** Other errors after which the request is certainly rolled back. */
     private static final Map<Integer, String> SENTENCES = Map.ofEntries(
+            Map.entry(1021, NO_SPACE),
             Map.entry(1040, "The MySQL server has no connection left for this client; raise max_connections."),
             Map.entry(1049, "The database does not exist on the MySQL server; create it, or name another one."),
             Map.entry(DUPLICATE_KEY, "The row already exists."),
-            Map.entry(1114, "The MySQL server is out of disk space; free some space and try again."),
-            Map.entry(1205, "The request timed out waiting for another transaction; check for a hung transaction."),
+            Map.entry(1114, NO_SPACE),
+            Map.entry(
+                    1129,
+                    "The MySQL server has blocked this machine after too many broken handshakes; have an administrator"
+                            + " run mysqladmin flush-hosts."),
+            Map.entry(1203, USER_LIMIT),
+            Map.entry(LOCK_WAIT, BLOCKED),
             Map.entry(DEADLOCK, "The request timed out after repeated conflicts with other transactions."),
+            Map.entry(1226, USER_LIMIT),
+            Map.entry(1412, "One of Locker's tables was replaced during the request."),
+            Map.entry(1461, "The MySQL server has too many prepared statements; raise max_prepared_stmt_count."),
             Map.entry(IN_TRANSACTION, "The connection has an open transaction; give Locker a DataSource of its own."),
             Map.entry(1665, "Locker cannot write with binlog_format=STATEMENT; set it to ROW or MIXED."));
 
-    private static final Set<Integer> LASTING = Set.of(1049, IN_TRANSACTION, 1665);
+    private static final Set<Integer> LASTING = Set.of(1049, 1129, IN_TRANSACTION, 1665);
+
+    private static final String REJECTED = "The server rejects Locker's SQL; use MySQL 8.0.29 or MariaDB 10.6 or later,"
+            + " without sql_mode=ORACLE, and without a proxy or SQL firewall that refuses stored procedures.";
+
+    /** The SQLSTATE classes of syntax errors and unsupported features. */
+    private static final Pattern REJECTING_STATES = Pattern.compile("(42|0A)...");
+
+    /** For how long after a lock timeout a missing response is attributed to the same lock. */
+    private static final long BLOCKED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Configuration errors that the drivers report with the state of a broken connection. */
     private static final Pattern MISCONFIGURED = Pattern.compile(
@@ -48,13 +81,33 @@ final class MysqlErrors {
             Pattern.CASE_INSENSITIVE);
 
     private final String server;
+    private volatile long blockedUntil = System.nanoTime();
 
     MysqlErrors(String server) {
         this.server = server;
     }
 
-    /** Returns the exception for a failed request; {@code changes} is false if nothing can have been changed. */
-    LockException translate(SQLException e, boolean changes) {
+    @Override
+    public Fault classify(SQLException e) {
+        if (e.getErrorCode() == LOCK_WAIT) {
+            blockedUntil = System.nanoTime() + BLOCKED_NANOS;
+        }
+        if (isReadOnly(e)) {
+            return Fault.READ_ONLY;
+        }
+        if (DENIED.contains(e.getErrorCode())) {
+            return Fault.DENIED;
+        }
+        return isUndone(e) ? Fault.FAILED : Fault.BROKEN;
+    }
+
+    @Override
+    public LockException notConnected(SQLException e) {
+        return failed(e, false);
+    }
+
+    @Override
+    public LockException failed(SQLException e, boolean changes) {
         int code = e.getErrorCode();
         if (UNSUPPORTED.equals(e.getSQLState())) {
             return BackendUnavailableException.lasting(e.getMessage() + " server=" + server, e);
@@ -72,61 +125,74 @@ final class MysqlErrors {
                     "The MySQL server denied access; check the user, the password and the grants." + fields, e);
         }
         boolean lasting = LASTING.contains(code)
-                || has(e, CertificateException.class)
+                || isUnsupported(e)
+                || Connections.hasCause(e, CertificateException.class)
                 || MISCONFIGURED.matcher(String.valueOf(e.getMessage())).find();
         return lasting
                 ? BackendUnavailableException.lasting(sentence(e) + fields, e)
                 : new BackendUnavailableException(sentence(e) + fields, e);
     }
 
-    private static String sentence(SQLException e) {
+    private String sentence(SQLException e) {
         if (isReadOnly(e)) {
             return "The MySQL server is a replica or is read-only; specify the primary or all servers in the address.";
         }
         if (MISSING.contains(e.getErrorCode())) {
             return "One of Locker's tables or procedures is missing; run the script that locker schema prints.";
         }
-        if (has(e, UnknownHostException.class)) {
+        if (isUnsupported(e)) {
+            return REJECTED;
+        }
+        if (Connections.hasCause(e, UnknownHostException.class)) {
             return "The host name of the MySQL server cannot be resolved.";
         }
-        if (has(e, ConnectException.class)) {
+        if (Connections.hasCause(e, ConnectException.class)) {
             return "Could not connect to the MySQL server; check the host and port, and that the server is running.";
         }
-        return isSilence(e)
-                ? "The MySQL server did not respond in time."
-                : SENTENCES.getOrDefault(e.getErrorCode(), "The request to the MySQL server failed.");
+        if (Connections.isSilence(e)) {
+            // The last heartbeats before a loss have less than the second that the server needs to report a lock.
+            return System.nanoTime() - blockedUntil < 0 ? BLOCKED : "The MySQL server did not respond in time.";
+        }
+        return SENTENCES.getOrDefault(e.getErrorCode(), "The request to the MySQL server failed.");
     }
 
     /** Any other error may have come during or after the commit. */
-    static boolean isUndone(SQLException e) {
+    private static boolean isUndone(SQLException e) {
+        return isKnown(e) || isUnsupported(e);
+    }
+
+    private static boolean isKnown(SQLException e) {
         int code = e.getErrorCode();
         return isReadOnly(e) || DENIED.contains(code) || MISSING.contains(code) || SENTENCES.containsKey(code);
+    }
+
+    /** Returns whether the server or Druid's wall filter, which reports no state, cannot run a statement at all. */
+    private static boolean isUnsupported(SQLException e) {
+        return !isKnown(e)
+                && (REJECTING_STATES.matcher(String.valueOf(e.getSQLState())).matches()
+                        || String.valueOf(e.getMessage()).startsWith("sql injection violation"));
+    }
+
+    /** Returns whether a statement would fail again, because it is unsupported, denied or calls a missing function. */
+    static boolean isRejected(SQLException e) {
+        return isUnsupported(e) || DENIED.contains(e.getErrorCode()) || MISSING.contains(e.getErrorCode());
     }
 
     static boolean isReadOnly(SQLException e) {
         return NO_WRITES.contains(e.getErrorCode());
     }
 
-    static boolean isDenied(SQLException e) {
-        return DENIED.contains(e.getErrorCode());
-    }
-
-    static boolean isSilence(SQLException e) {
-        return has(e, SocketTimeoutException.class);
-    }
-
     static boolean isSchemaLost(LockException e) {
         return MISSING.contains(code(e));
+    }
+
+    /** Returns whether a request failed for a lock that another connection holds. */
+    static boolean isBlocked(LockException e) {
+        return code(e) == LOCK_WAIT;
     }
 
     /** Returns the server's error code, or zero. */
     static int code(LockException e) {
         return e.getCause() instanceof SQLException cause ? cause.getErrorCode() : 0;
-    }
-
-    private static boolean has(Throwable e, Class<? extends Throwable> type) {
-        return Stream.iterate(e, Objects::nonNull, Throwable::getCause)
-                .limit(20)
-                .anyMatch(type::isInstance);
     }
 }

@@ -4,7 +4,6 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
-import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
@@ -57,9 +56,7 @@ final class MysqlExaminer {
                     .examine(servers, MysqlExaminer::requestTls);
         }
         MysqlRequestSender sender = new MysqlRequestSender(
-                new ConnectionPool(new MysqlConnector(address), 1),
-                new MysqlErrors(request.uri().toString()),
-                request.requestTimeout());
+                MysqlConnector.pool(address, 1), new MysqlErrors(request.uri().toString()), request.requestTimeout());
         try {
             new MysqlExaminer(sender, checkup).examine(address.options().prefix());
         } finally {
@@ -91,12 +88,26 @@ final class MysqlExaminer {
         checkup.version(isMariaDb ? "MariaDB" : "MySQL", variable("version"), isMariaDb ? "10.6" : "8.0.29");
         examineDurability();
         examineReplication(isMariaDb ? "show slave hosts" : "show replicas");
+        examineNeighbours(prefix);
         checkup.sound(Check.WAKE_UPS, "Clients poll a table for wake-ups, which works through any pooler.");
         checkup.clock(this::serverTime, Guarantee.TOKENS_INCREASE);
         MysqlStatement exists = MysqlStatement.of("select 1 from information_schema.tables"
                 + " where table_schema = database() and table_name = '" + prefix + "_schema'");
         if (sender.ask(Purpose.REQUEST, exists, row -> true).isEmpty()) {
             checkup.reportNotSetUp();
+        }
+    }
+
+    /** The server does not know how it is backed up, so a shared database is not a finding. */
+    private void examineNeighbours(String prefix) {
+        MysqlStatement others = MysqlStatement.of("select 1 from information_schema.tables"
+                + " where table_schema = database() and table_name not like '" + prefix + "_%' limit 1");
+        if (!sender.ask(Purpose.REQUEST, others, row -> true).isEmpty()) {
+            checkup.notChecked(
+                    Check.CAPACITY,
+                    "Locker shares this database with other tables, and a dump that locks them for longer than a lease"
+                            + " ends every hold; run mysqldump with --single-transaction, or give Locker a database of"
+                            + " its own.");
         }
     }
 

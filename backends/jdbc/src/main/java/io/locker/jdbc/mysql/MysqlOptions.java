@@ -105,7 +105,7 @@ public record MysqlOptions(String prefix, Duration lookAgain, int connections) {
                     new DataSourceStrategy(dataSource, new MysqlDialect(), requestTimeout).choose(connections, false);
             return MysqlBackend.open(source, this, shown, requestTimeout);
         } catch (SQLException e) {
-            throw new MysqlErrors(shown).translate(e, false);
+            throw new MysqlErrors(shown).notConnected(e);
         }
     }
 

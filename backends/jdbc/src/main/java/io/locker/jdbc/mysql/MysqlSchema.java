@@ -1,24 +1,37 @@
 package io.locker.jdbc.mysql;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.LogThrottle;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.connection.SchemaRepair;
+import io.locker.jdbc.connection.SchemaRepair.Catalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Names, installs and checks the tables and procedures of one prefix. */
-final class MysqlSchema {
+final class MysqlSchema implements SchemaRepair.Schema {
     private static final System.Logger LOG = System.getLogger(MysqlSchema.class.getName());
     private static final int VERSION = 1;
     private static final int PROCEDURE_EXISTS = 1304;
+
+    /** Finds the kind and the name of the object that a statement of schema.sql creates. */
+    private static final Pattern CREATED = Pattern.compile("create (table|procedure) if not exists @database@(\\w+)");
+
+    /** A dump replaces one table after another, so all can be present for a moment between two of them. */
+    private static final int SETTLING_PERIODS_PER_QUIET_PERIOD = 5;
 
     private static final String NOW = "timestampdiff(microsecond, '1970-01-01', utc_timestamp(6))";
 
@@ -58,10 +71,10 @@ final class MysqlSchema {
     private final String prefix;
     private final String database;
     private final String qualifier;
-    private final LogThrottle warnings = new LogThrottle();
+    private final SchemaRepair repair;
 
     /** Asks for the current database. All later statements name it, in case a pooled connection switches to another. */
-    MysqlSchema(MysqlRequestSender sender, String prefix) {
+    MysqlSchema(MysqlRequestSender sender, String prefix, Duration quietPeriod) {
         this.sender = sender;
         this.prefix = prefix;
         database = sender.ask(
@@ -73,6 +86,7 @@ final class MysqlSchema {
             throw unsupported("The connection has no current database; name one in the URL.");
         }
         qualifier = "`" + database.replace("`", "``") + "`.";
+        repair = new SchemaRepair(this, quietPeriod, quietPeriod.dividedBy(SETTLING_PERIODS_PER_QUIET_PERIOD));
     }
 
     /** Returns the full name of a table or procedure, such as {@code swap}. */
@@ -97,39 +111,85 @@ final class MysqlSchema {
         }
     }
 
-    /** Installs the schema unless it is complete. Several clients may do so at once. */
+    /** Installs what is missing when a client opens. A dump omits procedures unless it is told otherwise. */
     void prepare() {
-        if (!isInstalled()) {
-            install();
+        Set<String> present = presentObjects();
+        boolean installed = hasVersion(present);
+        if (installed && missing(present).isEmpty()) {
+            return;
         }
-    }
-
-    /** Runs a request. If a table or procedure is gone, installs it and runs the request again. */
-    <T> T repairing(Supplier<T> request) {
+        boolean emptyDatabase = !installed && tableFingerprint().equals("0");
         try {
-            return request.get();
-        } catch (BackendUnavailableException e) {
-            if (!MysqlErrors.isSchemaLost(e)) {
+            install(present);
+        } catch (NotPermittedException e) {
+            // The catalog hides objects from a user that has privileges only on some of them.
+            if (!installed) {
                 throw e;
             }
-            if (warnings.tryAcquire(System.nanoTime())) {
-                LOG.log(
-                        Level.WARNING,
-                        "Locker's tables or procedures are missing; reinstalling them. detail=" + e.getCause());
-            }
-            boolean unusedExceptForVersionCheck = isInstalled();
-            install();
-            return request.get();
+        }
+        if (emptyDatabase && !database.startsWith("locker")) {
+            LOG.log(
+                    Level.WARNING,
+                    "Locker created its tables in an empty database, which a migration tool such as Flyway will no"
+                            + " longer accept as empty; if the database is the application's, give Locker a database"
+                            + " of its own and drop its tables here, or run Flyway with -baselineOnMigrate=true"
+                            + " -baselineVersion=0. database=" + database + " prefix=" + prefix);
         }
     }
 
-    /** Asks the catalog first, because drivers log the error about a missing table. */
-    private boolean isInstalled() {
-        MysqlStatement exists = MysqlStatement.of(
-                "select 1 from information_schema.tables where table_schema = convert(? using utf8mb4)"
-                        + " and table_name = '" + prefix + "_schema'",
+    /** Runs a request. If a table or procedure is gone, the request fails until it is restored or installed again. */
+    <T> T repairing(Supplier<T> request) {
+        return repair.run(request);
+    }
+
+    @Override
+    public boolean isMissing(LockException e) {
+        return MysqlErrors.isSchemaLost(e);
+    }
+
+    @Override
+    public Catalog inspect() {
+        return new Catalog(missing(presentObjects()).isEmpty(), tableFingerprint(), false);
+    }
+
+    @Override
+    public void resume() {
+        boolean unusedExceptForVersionCheck = hasVersion(presentObjects());
+    }
+
+    @Override
+    public void install() {
+        Set<String> present = presentObjects();
+        boolean unusedExceptForVersionCheck = hasVersion(present);
+        install(present);
+    }
+
+    /** Returns the number of all tables in the database, followed by the time at which the latest was created. */
+    private String tableFingerprint() {
+        MysqlStatement query = MysqlStatement.of(
+                "select cast(concat_ws(' ', count(*), max(create_time)) as binary) from information_schema.tables"
+                        + " where table_schema = convert(? using utf8mb4)",
                 database);
-        if (sender.ask(Purpose.REQUEST, exists, row -> true).isEmpty()) {
+        return sender.ask(Purpose.REQUEST, query, row -> MysqlStatement.text(row, 1))
+                .get(0);
+    }
+
+    /** Returns entries such as {@code table locker_lock}. Drivers would log the error about a missing table. */
+    private Set<String> presentObjects() {
+        MysqlStatement query = MysqlStatement.of(
+                "select cast(concat('table ', table_name) as binary) from information_schema.tables"
+                        + " where table_schema = convert(? using utf8mb4) and table_name like '" + prefix + "_%'"
+                        + " union all select cast(concat('procedure ', routine_name) as binary)"
+                        + " from information_schema.routines"
+                        + " where routine_schema = convert(? using utf8mb4) and routine_name like '" + prefix + "_%'",
+                database,
+                database);
+        return Set.copyOf(sender.ask(Purpose.REQUEST, query, row -> MysqlStatement.text(row, 1)));
+    }
+
+    /** Returns whether an installation has been completed, and refuses one of another version. */
+    private boolean hasVersion(Set<String> present) {
+        if (!present.contains("table " + prefix + "_schema")) {
             return false;
         }
         List<Integer> versions = sender.ask(
@@ -141,26 +201,54 @@ final class MysqlSchema {
         return !versions.isEmpty();
     }
 
-    private void install() {
-        for (String sql :
-                definitions(prefix).replaceAll("(?m)^--.*\n", "").strip().split("\\$\\$", 0)) {
-            try {
-                sender.ask(Purpose.REQUEST, MysqlStatement.of(sql.strip().replace("@database@", qualifier)), row -> 0);
-            } catch (NotPermittedException e) {
-                throw new NotPermittedException(
-                        "Locker's tables or procedures are missing, and this user may not create them; have an"
-                                + " administrator run the script from locker schema --mysql or MysqlOptions.script()."
-                                + " prefix=" + prefix + " detail=" + e.getCause(),
-                        e);
-            } catch (BackendUnavailableException e) {
-                if (MysqlErrors.code(e) != PROCEDURE_EXISTS) {
-                    throw e;
-                }
+    private List<String> statements() {
+        return List.of(definitions(prefix).replaceAll("(?m)^--.*\n", "").strip().split("\\$\\$\\s*", 0));
+    }
+
+    /** Returns the statements that create the objects that are not present. */
+    private List<String> missing(Set<String> present) {
+        return statements().stream()
+                .filter(sql -> {
+                    Matcher created = CREATED.matcher(sql);
+                    return created.lookingAt() && !present.contains(created.group(1) + " " + created.group(2));
+                })
+                .toList();
+    }
+
+    /** Several clients may install at once. The script's last statement inserts the version. */
+    private void install(Set<String> present) {
+        List<String> all = statements();
+        missing(present).stream()
+                .sorted(Comparator.comparing(MysqlSchema::rank))
+                .forEach(this::execute);
+        execute(all.get(all.size() - 1));
+    }
+
+    /** Orders statements by the server version that they need, so that an unfit server keeps nothing of Locker's. */
+    private static int rank(String sql) {
+        if (sql.contains("skip locked")) {
+            return 0;
+        }
+        return sql.startsWith("create procedure") ? 1 : 2;
+    }
+
+    private void execute(String sql) {
+        try {
+            sender.ask(Purpose.REQUEST, MysqlStatement.of(sql.replace("@database@", qualifier)), row -> 0);
+        } catch (NotPermittedException e) {
+            throw new NotPermittedException(
+                    "Locker's tables or procedures are missing, and this user may not create them; have an"
+                            + " administrator run the script from locker schema --mysql or MysqlOptions.script()."
+                            + " prefix=" + prefix + " detail=" + e.getCause(),
+                    e);
+        } catch (BackendUnavailableException e) {
+            if (MysqlErrors.code(e) != PROCEDURE_EXISTS) {
+                throw e;
             }
         }
     }
 
     private RuntimeException unsupported(String message) {
-        return sender.errors().translate(new SQLException(message, MysqlErrors.UNSUPPORTED), false);
+        return sender.errors().failed(new SQLException(message, MysqlErrors.UNSUPPORTED), false);
     }
 }

@@ -3,8 +3,10 @@ package io.locker.jdbc.mysql;
 import static io.locker.jdbc.mysql.MysqlStatement.call;
 
 import io.locker.api.LockException;
+import io.locker.internal.LogThrottle;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.spi.StoreSessions;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -12,12 +14,14 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Sessions as rows that expire by the server's clock. */
 final class MysqlSessionStore implements StoreSessions {
+    private static final System.Logger LOG = System.getLogger(MysqlSessionStore.class.getName());
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final MysqlRequestSender sender;
     private final MysqlSchema schema;
     private final MysqlWakeUpPoller poller;
     private final AtomicLong sweepAt = new AtomicLong(System.nanoTime());
+    private final LogThrottle warnings = new LogThrottle();
     private volatile boolean hasClosedSession;
 
     MysqlSessionStore(MysqlRequestSender sender, MysqlSchema schema, MysqlWakeUpPoller poller) {
@@ -57,12 +61,20 @@ final class MysqlSessionStore implements StoreSessions {
     public boolean beat(String session, Duration timeout) {
         poller.noteHeartbeat(session);
         MysqlStatement beat = call(schema.name("beat"), session, isTimeToSweep());
-        boolean alive = schema.repairing(() -> sender.beat(beat, row -> row.getBoolean(1), timeout))
-                .get(0);
-        if (!alive) {
-            poller.forget(session);
+        try {
+            boolean alive = schema.repairing(() -> sender.beat(beat, row -> row.getBoolean(1), timeout))
+                    .get(0);
+            if (!alive) {
+                poller.forget(session);
+            }
+            return alive;
+        } catch (LockException e) {
+            // A holder may stop its work before the loss, which would be the first to name the cause.
+            if (MysqlErrors.isBlocked(e) && warnings.tryAcquire(System.nanoTime())) {
+                LOG.log(Level.WARNING, "The client cannot renew its lease. " + e.getMessage());
+            }
+            throw e;
         }
-        return alive;
     }
 
     /** One heartbeat in ten seconds also removes expired sessions that nobody asks about. */

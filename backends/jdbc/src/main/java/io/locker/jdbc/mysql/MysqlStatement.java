@@ -49,7 +49,6 @@ final class MysqlStatement {
 
     /** Returns the rows of all results. It reads to the end, because only the last result confirms the commit. */
     <T> List<T> run(Connection connection, long millis, Row<T> reader) throws SQLException {
-        connection.setNetworkTimeout(Runnable::run, (int) Math.min(millis, Integer.MAX_VALUE));
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             int index = 1;
             for (Object value : values) {

@@ -180,8 +180,8 @@ final class MysqlWakeUpPoller {
                 "select session_id, name, id from " + schema.name("wake") + " where session_id in ("
                         + MysqlStatement.placeholders(ids.length) + ")",
                 ids);
-        List<WakeUp> rows =
-                sender.ask(Purpose.REQUEST, query, row -> new WakeUp(text(row, 1), text(row, 2), row.getLong(3)));
+        List<WakeUp> rows = schema.repairing(() ->
+                sender.ask(Purpose.REQUEST, query, row -> new WakeUp(text(row, 1), text(row, 2), row.getLong(3))));
         rows.stream().filter(row -> !delivered.contains(row)).forEach(this::deliver);
         delivered = Set.copyOf(rows);
         if (afterFailure) {

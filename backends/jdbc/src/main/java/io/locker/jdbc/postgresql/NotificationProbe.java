@@ -44,7 +44,7 @@ final class NotificationProbe {
         if (!connection.isWrapperFor(PGConnection.class) || (calls.arePooled() && isShared())) {
             return false;
         }
-        int process = run(";listen \"" + channel + '"');
+        int process = run(";listen \"" + channel + "\" " + PostgresDialect.comment(connection));
         if (isHeard()) {
             return true;
         }

@@ -170,10 +170,19 @@ record PostgresAddress(
         }
         // The driver bounds each step of a connection by whole seconds, and all of it by what loginTimeout says.
         long seconds = Math.max(1, connectTimeout.plusMillis(999).toSeconds());
-        properties.putIfAbsent(PGProperty.LOGIN_TIMEOUT.getName(), Float.toString(connectTimeout.toMillis() / 1000f));
+        properties.merge(
+                PGProperty.LOGIN_TIMEOUT.getName(),
+                Float.toString(connectTimeout.toMillis() / 1000f),
+                PostgresAddress::shorterTimeout);
         properties.putIfAbsent(PGProperty.CONNECT_TIMEOUT.getName(), Long.toString(seconds));
-        properties.putIfAbsent(PGProperty.SOCKET_TIMEOUT.getName(), Long.toString(seconds));
+        properties.merge(PGProperty.SOCKET_TIMEOUT.getName(), Long.toString(seconds), PostgresAddress::shorterTimeout);
         return properties;
+    }
+
+    /** An address may shorten a login, but must not let it outlast its request. Zero means no limit. */
+    private static Object shorterTimeout(Object given, Object ours) {
+        double seconds = given.toString().matches("[0-9]+(\\.[0-9]+)?") ? Double.parseDouble(given.toString()) : 0;
+        return seconds > 0 && seconds < Double.parseDouble(ours.toString()) ? given : ours;
     }
 
     /** Without what the driver is given, which may be a secret. */

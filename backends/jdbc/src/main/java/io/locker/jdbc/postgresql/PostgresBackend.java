@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockName;
 import io.locker.jdbc.connection.ConnectionSource;
+import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
@@ -41,7 +42,8 @@ final class PostgresBackend implements StoreBackend {
     private final PostgresRecovery recovery;
     private final Capabilities capabilities;
 
-    private PostgresBackend(PostgresRequestSender calls, PostgresOptions options, boolean optionalFunctions) {
+    private PostgresBackend(
+            PostgresRequestSender calls, PostgresOptions options, boolean optionalFunctions, Duration quietPeriod) {
         String schema = PostgresSchema.quoted(options.schema());
         this.calls = calls;
         PostgresWakeKey key = new PostgresWakeKey();
@@ -49,7 +51,7 @@ final class PostgresBackend implements StoreBackend {
         store = new PostgresRecordStore(calls, schema, optionalFunctions, key);
         watch = new PostgresWakeUps(calls, key, epoch);
         boolean woken = options.listening() && watch.start();
-        recovery = new PostgresRecovery(new PostgresSchema(options.schema(), calls), epoch);
+        recovery = new PostgresRecovery(new PostgresSchema(options.schema(), calls), epoch, quietPeriod);
         sessions = new PostgresSessionStore(calls, schema, watch, recovery, key);
         Set<Capability> can = EnumSet.complementOf(EnumSet.copyOf(CANNOT));
         if (!woken) {
@@ -65,13 +67,24 @@ final class PostgresBackend implements StoreBackend {
     /** Opens the backend, and all that it needs, so that what is wrong is said at once. */
     static PostgresBackend open(
             ConnectionSource connections, PostgresOptions options, String shown, Duration requestTimeout) {
+        return open(connections, options, shown, requestTimeout, SchemaRepair.QUIET_PERIOD);
+    }
+
+    /** Opens a backend that waits for another period before it reinstalls missing tables. */
+    static PostgresBackend open(
+            ConnectionSource connections,
+            PostgresOptions options,
+            String shown,
+            Duration requestTimeout,
+            Duration quietPeriod) {
         PostgresRequestSender calls = new PostgresRequestSender(connections, new PostgresErrors(shown), requestTimeout);
         boolean opened = false;
         try {
             calls.findOutWhetherDirect();
             PostgresSchema schema = new PostgresSchema(options.schema(), calls);
             schema.prepare();
-            PostgresBackend backend = new PostgresBackend(calls, options, schema.prepareOptionalFunctions());
+            PostgresBackend backend =
+                    new PostgresBackend(calls, options, schema.prepareOptionalFunctions(), quietPeriod);
             opened = true;
             return backend;
         } finally {

@@ -4,12 +4,12 @@ import io.locker.internal.HostRotation;
 import io.locker.internal.HostRotation.Failure;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;
+import io.locker.jdbc.connection.Connections;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
@@ -29,7 +29,10 @@ final class PostgresConnector implements ConnectionOpener {
     }
 
     static ConnectionPool pool(PostgresAddress address) {
-        return new ConnectionPool(new PostgresConnector(address, new Driver()), address.connections());
+        return new ConnectionPool(
+                new PostgresConnector(address, new Driver()),
+                new PostgresDialect(address.options().schema()),
+                address.connections());
     }
 
     @Override
@@ -62,8 +65,7 @@ final class PostgresConnector implements ConnectionOpener {
         HostRotation<String> order = onlyPrimary ? hosts : new HostRotation<>(address.urls(), System::nanoTime);
         HostRotation.Round<String, SQLException> round = order.round(deadline);
         while (round.next()) {
-            long millis = Math.max(1, TimeUnit.NANOSECONDS.toMillis(round.deadline() - System.nanoTime()));
-            Properties properties = address.properties(Duration.ofMillis(millis));
+            Properties properties = address.properties(Duration.ofMillis(Connections.millisUntil(round.deadline())));
             defaults.forEach(properties::putIfAbsent);
             try {
                 Connection connection = driver.connect(round.host(), properties);

@@ -4,6 +4,8 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.jdbc.connection.RequestRunner;
+import io.locker.jdbc.connection.RequestRunner.Fault;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -21,7 +23,7 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
 /** Turns what the server, the driver and the network say into sentences that tell what is known and what to do. */
-final class PostgresErrors {
+final class PostgresErrors implements RequestRunner.Errors {
     /** Of a transaction that may not write, as on a standby. */
     static final String STANDBY = "25006";
 
@@ -65,6 +67,7 @@ final class PostgresErrors {
             Map.entry("42P01", MISSING),
             Map.entry("42883", MISSING),
             Map.entry("3F000", MISSING),
+            Map.entry("42P10", MISSING), // a restore adds the primary keys last
             Map.entry("23502", MISSING), // without an epoch, the revision is null
             Map.entry("53100", "The PostgreSQL server is out of disk space; free some space and try again."),
             Map.entry(
@@ -84,7 +87,7 @@ final class PostgresErrors {
 
     /** After these the same request without a wake-up would fail as well, or wait once more. */
     private static final Set<String> OF_THE_REQUEST =
-            Set.of(STANDBY, OTHER_ISOLATION, "55P03", "57014", "42883", "42P01", "3F000");
+            Set.of(STANDBY, OTHER_ISOLATION, "55P03", "57014", "42883", "42P01", "42P10", "3F000");
 
     private final String server;
 
@@ -92,8 +95,19 @@ final class PostgresErrors {
         this.server = server;
     }
 
-    /** What to throw when no connection was had, so that nothing was sent. */
-    LockException notConnected(SQLException e) {
+    @Override
+    public Fault classify(SQLException e) {
+        if (isBroken(e)) {
+            return Fault.BROKEN;
+        }
+        if (isStandby(e)) {
+            return Fault.READ_ONLY;
+        }
+        return NO_RIGHT.equals(e.getSQLState()) ? Fault.DENIED : Fault.FAILED;
+    }
+
+    @Override
+    public LockException notConnected(SQLException e) {
         String state = String.valueOf(e.getSQLState());
         String sentence = SENTENCES.get(state);
         if (state.startsWith("28") || state.equals(NO_RIGHT)) {
@@ -128,12 +142,8 @@ final class PostgresErrors {
                 : "Could not connect to the PostgreSQL server.";
     }
 
-    /**
-     * What to throw when a request failed.
-     *
-     * @param changes whether the request could change anything
-     */
-    LockException failed(SQLException e, boolean changes) {
+    @Override
+    public LockException failed(SQLException e, boolean changes) {
         String state = String.valueOf(e.getSQLState());
         String sentence = SENTENCES.getOrDefault(state, ANYTHING_ELSE);
         if (changes && !isUndone(e)) {
@@ -179,16 +189,6 @@ final class PostgresErrors {
             }
         }
         return false;
-    }
-
-    /** Returns whether the server did not respond in time. */
-    static boolean isSilence(SQLException e) {
-        return all(e).stream().anyMatch(SocketTimeoutException.class::isInstance);
-    }
-
-    /** Returns whether the user lacks a right. A new connection may log in with rotated credentials. */
-    static boolean isNotPermitted(SQLException e) {
-        return NO_RIGHT.equals(e.getSQLState());
     }
 
     /** Returns whether a request changed nothing because the schema, or the row of its epoch, is missing. */

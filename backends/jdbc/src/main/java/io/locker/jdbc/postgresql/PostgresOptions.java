@@ -121,7 +121,7 @@ public record PostgresOptions(String schema, @Nullable Duration lookAgain, boole
         }
         String shown = "a DataSource";
         try {
-            ConnectionSource source = new DataSourceStrategy(dataSource, new PostgresDialect(), requestTimeout)
+            ConnectionSource source = new DataSourceStrategy(dataSource, new PostgresDialect(schema), requestTimeout)
                     .choose(connections, listening);
             return PostgresBackend.open(source, this, shown, requestTimeout);
         } catch (SQLException e) {

@@ -75,7 +75,7 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
         String columns = "select revision, written_at, document, inbox_ids, inbox_requests, at, "
                 + PostgresStandbyAck.WARNED + ", " + PostgresStandbyAck.column(schema);
         read = columns + " from " + schema + ".locker_read(?)";
-        readAll = "select r.* from unnest(?) with ordinality u (name, place), " + schema
+        readAll = "select r.* from unnest(?::text[]) with ordinality u (name, place), " + schema
                 + ".locker_read(u.name) r order by u.place";
         post = columns + " from " + schema + ".locker_post(?, ?, ?, ?)";
         String swapColumns = columns + ", applied, " + PostgresStandbyAck.READ_ONLY;

@@ -1,49 +1,60 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.LogThrottle;
+import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.spi.LockRecord;
 import io.locker.spi.SwapResult;
-import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
 /** Runs requests so that a running client recovers when the database comes back empty or restored. */
-final class PostgresRecovery {
-    private static final System.Logger LOG = System.getLogger(PostgresRecovery.class.getName());
-
+final class PostgresRecovery implements SchemaRepair.Schema {
     private final PostgresSchema schema;
     private final PostgresEpoch epoch;
-    private final LogThrottle warnings = new LogThrottle();
+    private final SchemaRepair repair;
 
-    PostgresRecovery(PostgresSchema schema, PostgresEpoch epoch) {
+    PostgresRecovery(PostgresSchema schema, PostgresEpoch epoch, Duration quietPeriod) {
         this.schema = schema;
         this.epoch = epoch;
+        repair = new SchemaRepair(this, quietPeriod, Duration.ZERO);
     }
 
     /** Runs a request. If the schema is gone or does not suit the server, repairs it and runs the request again. */
     <T> T withSchema(Supplier<T> request) {
         try {
-            return request.get();
+            return repair.run(request);
         } catch (BackendUnavailableException | NotPermittedException e) {
-            if (PostgresErrors.isTimelineHidden(e)) {
-                schema.adaptToHiddenTimeline();
-                return request.get();
-            }
-            if (!PostgresErrors.isSchemaLost(e)) {
+            if (!PostgresErrors.isTimelineHidden(e)) {
                 throw e;
             }
-            if (warnings.tryAcquire(System.nanoTime())) {
-                LOG.log(
-                        Level.WARNING,
-                        "Locker's tables were dropped or emptied; installing them again. detail=" + e.getCause());
-            }
-            schema.prepare();
-            boolean unused = schema.prepareOptionalFunctions();
-            epoch.verify();
-            return request.get();
+            schema.adaptToHiddenTimeline();
+            return repair.run(request);
         }
+    }
+
+    @Override
+    public boolean isMissing(LockException e) {
+        return PostgresErrors.isSchemaLost(e) && !PostgresErrors.isTimelineHidden(e);
+    }
+
+    @Override
+    public SchemaRepair.Catalog inspect() {
+        return schema.inspect();
+    }
+
+    @Override
+    public void install() {
+        schema.prepare();
+    }
+
+    /** A restored dump may be older than the optional functions. */
+    @Override
+    public void resume() {
+        boolean unused = schema.prepareOptionalFunctions();
+        epoch.verify();
     }
 
     /** A loss of data usually ends the previous session, so the epoch is verified before the next one opens. */

@@ -3,11 +3,11 @@ package io.locker.jdbc.postgresql;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.BorrowedConnection;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.connection.RequestRunner;
 import io.locker.jdbc.postgresql.PostgresStatementRunner.ConnectionTraits;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +31,14 @@ final class PostgresRequestSender {
     }
 
     private final ConnectionSource connections;
+    private final RequestRunner runner;
     private final PostgresErrors errors;
     private final Duration requestTimeout;
     private volatile ConnectionTraits waitMode = new ConnectionTraits(true, false);
 
     PostgresRequestSender(ConnectionSource connections, PostgresErrors errors, Duration requestTimeout) {
         this.connections = connections;
+        runner = new RequestRunner(connections, errors);
         this.errors = errors;
         this.requestTimeout = requestTimeout;
     }
@@ -95,61 +97,38 @@ final class PostgresRequestSender {
 
     /** Sends a request; one that changes something comes with what to send in its place if the server cannot wake. */
     private <T> T call(Purpose use, Request<T> request, @Nullable Request<T> unheard, long deadline) {
-        boolean interrupted = Thread.interrupted();
-        try {
-            return attempt(use, request, unheard, deadline);
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
+        return runner.run(use, new Attempts<>(request, unheard), unheard != null, deadline);
+    }
+
+    /** The attempts at one request, which adapt to a server with another isolation level or without notifications. */
+    private final class Attempts<T> implements RequestRunner.Request<T> {
+        private final @Nullable Request<T> unheard;
+        private Request<T> present;
+        private ConnectionTraits traits = waitMode;
+
+        Attempts(Request<T> first, @Nullable Request<T> unheard) {
+            present = first;
+            this.unheard = unheard;
+        }
+
+        @Override
+        public T send(Connection connection, long millis) throws SQLException {
+            traits = waitMode;
+            return present.send(new PostgresStatementRunner(connection, traits), (int) (millis - millis / 10));
+        }
+
+        @Override
+        public boolean shouldRetry(SQLException e, long millisLeft) {
+            if (PostgresErrors.isOtherIsolation(e) && !traits.otherIsolation()) {
+                waitMode = new ConnectionTraits(traits.pooled(), true);
+                return true;
             }
-        }
-    }
-
-    private <T> T attempt(Purpose use, Request<T> first, @Nullable Request<T> unheard, long deadline) {
-        Request<T> present = first;
-        for (boolean again = false; ; again = true) {
-            BorrowedConnection loan = borrow(use, deadline);
-            boolean usable = false;
-            try {
-                T answer = send(loan.connection(), present, deadline);
-                usable = true;
-                return answer;
-            } catch (SQLException e) {
-                usable = !PostgresErrors.isBroken(e)
-                        && !PostgresErrors.isStandby(e)
-                        && !(use != Purpose.REQUEST && PostgresErrors.isNotPermitted(e));
-                if (PostgresErrors.isSilence(e)) {
-                    loan.reportSilent();
-                }
-                boolean inTime = System.nanoTime() - deadline < 0;
-                boolean mayRepeat = !again && inTime && !PostgresErrors.isSilence(e);
-                // A standby has changed nothing, and the primary is to be looked for.
-                boolean changes = unheard != null && !PostgresErrors.isStandby(e);
-                if (mayRepeat && PostgresErrors.isOtherIsolation(e)) {
-                    waitMode = new ConnectionTraits(waitMode.pooled(), true);
-                } else if (inTime && unheard != null && !present.equals(unheard) && PostgresErrors.mayBeForWaking(e)) {
-                    present = unheard;
-                } else if (!mayRepeat || changes || usable || loan.isFresh()) {
-                    throw errors.failed(e, unheard != null);
-                }
-            } finally {
-                loan.end(usable);
+            if (unheard != null && !present.equals(unheard) && PostgresErrors.mayBeForWaking(e)) {
+                present = unheard;
+                return true;
             }
+            return false;
         }
-    }
-
-    private BorrowedConnection borrow(Purpose use, long deadline) {
-        try {
-            return connections.borrow(use, deadline);
-        } catch (SQLException e) {
-            throw errors.notConnected(e);
-        }
-    }
-
-    private <T> T send(Connection connection, Request<T> request, long deadline) throws SQLException {
-        long left = Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
-        connection.setNetworkTimeout(Runnable::run, (int) left);
-        return request.send(new PostgresStatementRunner(connection, waitMode), (int) Math.max(1, left - left / 10));
     }
 
     boolean usesProgramsConnections() {

@@ -3,15 +3,18 @@ package io.locker.jdbc.postgresql;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.connection.SchemaRepair.Catalog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the tables of a new schema, and refuses what this version cannot use. */
 final class PostgresSchema {
+    private static final System.Logger LOG = System.getLogger(PostgresSchema.class.getName());
     private static final int VERSION = 1;
 
     private static final String GRANTS = """
@@ -59,6 +62,29 @@ final class PostgresSchema {
             insert into @schema@.locker_epoch (base, timeline, system, started) values (0, 0, 0, '-infinity')
               on conflict do nothing""";
 
+    /**
+     * Reads the components of a {@link Catalog}, without locking Locker's tables. A restore adds the five primary keys
+     * after all rows. The command of another user's COPY is hidden.
+     */
+    private static final String CATALOG = """
+            select
+              (select count(*) = 5 from pg_constraint
+                where connamespace = to_regnamespace('@schema@') and contype = 'p' and conname in
+                  ('locker_schema_pkey', 'locker_epoch_pkey', 'locker_lock_pkey', 'locker_inbox_pkey',
+                   'locker_session_pkey')),
+              concat_ws(' ', (select count(*) || ' ' || max(oid) from pg_class where relpersistence <> 't'),
+                (select count(*) from pg_proc)),
+              exists (select from pg_stat_activity
+                  where datname = current_database() and application_name = 'pg_restore')
+                or exists (select from pg_stat_progress_copy
+                  where datname = current_database() and command is distinct from 'COPY TO')
+                or exists (select from pg_stat_progress_create_index where datname = current_database())""";
+
+    private static final String EXISTING = """
+            select to_regclass('@schema@.locker_schema') is not null, current_setting('server_encoding'),
+              to_regnamespace('@schema@') is not null
+                and not exists (select from pg_class where relnamespace = to_regnamespace('@schema@'))""";
+
     private final String schema;
     private final PostgresRequestSender calls;
 
@@ -71,7 +97,7 @@ final class PostgresSchema {
     private record FixedRows(@Nullable Integer version, boolean hasEpoch) {}
 
     /** What the database has before the installation. */
-    private record ExistingSchema(boolean tables, String encoding) {}
+    private record ExistingSchema(boolean tables, String encoding, boolean empty) {}
 
     /** The script for a schema, to be run by {@code psql}, as one transaction. */
     static String script(String schema) {
@@ -133,9 +159,8 @@ final class PostgresSchema {
         ExistingSchema found = calls.ask(
                 Purpose.REQUEST,
                 (sql, lockTimeoutMillis) -> sql.one(
-                        row -> new ExistingSchema(row.getBoolean(1), row.getString(2)),
-                        "select to_regclass(?) is not null, current_setting('server_encoding')",
-                        quoted(schema) + ".locker_schema"));
+                        row -> new ExistingSchema(row.getBoolean(1), row.getString(2), row.getBoolean(3)),
+                        in(schema, EXISTING)));
         if (!found.encoding.equals("UTF8")) {
             throw calls.errors()
                     .unavailable(
@@ -145,7 +170,25 @@ final class PostgresSchema {
         if (!found.tables) {
             make();
         }
+        if (found.empty && !schema.startsWith("locker")) {
+            LOG.log(
+                    Level.WARNING,
+                    "Locker created its tables in an empty schema, which a migration tool such as Flyway will no"
+                            + " longer accept as empty; if the schema is the application's, drop Locker's tables and"
+                            + " functions, and give Locker a schema of its own. schema=" + schema);
+        }
         check();
+    }
+
+    /** Returns the state of the catalog. The tables are complete once they have their keys and the epoch's row. */
+    Catalog inspect() {
+        String hasEpoch = in(schema, "select exists (select from @schema@.locker_epoch)");
+        return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> {
+            Catalog found = sql.one(
+                    row -> new Catalog(row.getBoolean(1), row.getString(2), row.getBoolean(3)), in(schema, CATALOG));
+            boolean complete = found.complete() && sql.one(row -> row.getBoolean(1), hasEpoch);
+            return new Catalog(complete, found.fingerprint(), found.loading());
+        });
     }
 
     /**

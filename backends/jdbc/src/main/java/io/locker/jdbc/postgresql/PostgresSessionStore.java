@@ -48,9 +48,11 @@ final class PostgresSessionStore implements StoreSessions {
         this.watch = watch;
         open = "select " + schema + ".locker_open(?, ?, ?, ?, ?), " + PostgresWakeKey.column(schema) + ", "
                 + PostgresStandbyAck.WARNED;
-        beat = "select " + schema + ".locker_beat(?, ?, ?)";
-        beatAndCheck = beat + ", case when set_config('lock_timeout', '50ms', true) is not null then"
-                + " array(select u.name from unnest(?, ?) u (name, marker), " + schema + ".locker_read(u.name) r"
+        String renew = "select " + schema + ".locker_beat(?, ?, ?)";
+        beat = renew + ", " + PostgresStandbyAck.WARNED;
+        beatAndCheck = renew + ", case when set_config('lock_timeout', '50ms', true) is not null then"
+                + " array(select u.name from unnest(?::text[], ?::text[]) u (name, marker), " + schema
+                + ".locker_read(u.name) r"
                 + " where strpos(r.document, u.marker) > 0) end, " + PostgresStandbyAck.WARNED;
         end = "select " + schema + ".locker_end(?, ?)";
         bury = "select " + schema + ".locker_bury(?, ?)";

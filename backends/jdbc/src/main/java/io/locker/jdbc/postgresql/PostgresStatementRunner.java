@@ -20,7 +20,6 @@ import org.postgresql.util.PSQLWarning;
 /** Statements on one borrowed connection: each is one round trip, and a transaction of its own. */
 final class PostgresStatementRunner {
     private static final String BEGIN = "begin isolation level read committed; ";
-    private static final String COMMIT = "; commit";
 
     /** The source file of PostgreSQL in which a commit waits for standbys. */
     private static final String SYNCHRONOUS_REPLICATION = "syncrep.c";
@@ -48,7 +47,8 @@ final class PostgresStatementRunner {
 
     /** Returns all rows. */
     <T> List<T> all(Row<T> row, String sql, @Nullable Object... values) throws SQLException {
-        String whole = waitMode.otherIsolation ? BEGIN + sql + COMMIT : sql;
+        String marker = PostgresDialect.comment(connection);
+        String whole = waitMode.otherIsolation ? BEGIN + marker + sql + "; " + marker + "commit" : marker + sql;
         try (PreparedStatement statement = connection.prepareStatement(whole)) {
             if (waitMode.pooled && statement.isWrapperFor(PGStatement.class)) {
                 statement.unwrap(PGStatement.class).setPrepareThreshold(0);

@@ -113,7 +113,7 @@ final class PostgresWakeUps {
         connection.setNetworkTimeout(
                 Runnable::run, (int) Math.max(1, calls.requestTimeout().toMillis()));
         try (Statement statement = connection.createStatement()) {
-            statement.execute(command + " \"" + name + '"');
+            statement.execute(command + " \"" + name + "\" " + PostgresDialect.comment(connection));
         }
     }
 

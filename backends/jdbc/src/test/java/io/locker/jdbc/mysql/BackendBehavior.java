@@ -82,8 +82,8 @@ abstract class BackendBehavior {
             opened.add(next.connection());
             return next;
         };
-        StoreBackend store =
-                MysqlBackend.open(new ConnectionPool(recording, 1), MysqlOptions.defaults(), "test", Await.SOON);
+        StoreBackend store = MysqlBackend.open(
+                new ConnectionPool(recording, new MysqlDialect(), 1), MysqlOptions.defaults(), "test", Await.SOON);
         try (Locker locker = Locker.using(store, PATIENT)) {
             List<Long> costs = new ArrayList<>();
             for (int i = 0; i < 20; i++) {
@@ -237,7 +237,7 @@ abstract class BackendBehavior {
     }
 
     /** Returns a data source that reveals no pool. */
-    private static DataSource opaque(Callable<Connection> connections) {
+    static DataSource opaque(Callable<Connection> connections) {
         return (DataSource) Proxy.newProxyInstance(
                 DataSource.class.getClassLoader(), new Class<?>[] {DataSource.class}, (proxy, method, arguments) -> {
                     if (method.getName().equals("getConnection")) {
@@ -280,7 +280,7 @@ abstract class BackendBehavior {
             assertThatThrownBy(() -> statement.execute("call locker_swap('a', 0, 'held', '', 0, false, '', 1)"))
                     .isInstanceOfSatisfying(
                             SQLException.class,
-                            e -> assertThat(new MysqlErrors("test").translate(e, true))
+                            e -> assertThat(new MysqlErrors("test").failed(e, true))
                                     .isInstanceOf(BackendUnavailableException.class));
 
             assertThat(new MysqlDialect().mayBeInTransaction(connection)).isFalse();
@@ -317,7 +317,7 @@ abstract class BackendBehavior {
 
     @Test
     void aRunningClientReinstallsWhatWasDropped() {
-        try (Locker locker = Locker.open(schema.address(), PATIENT)) {
+        try (Locker locker = Locker.using(schema.openWithQuietPeriod(Duration.ZERO), PATIENT)) {
             long before = takeOnce(locker, "a");
             schema.run("drop table locker_stripe", "drop procedure locker_swap");
 

@@ -36,6 +36,17 @@ final class MariaDbExaminerTest {
     }
 
     @Test
+    void aSharedDatabaseGetsAdviceAboutDumps() {
+        MysqlTestSchema schema = MysqlTestSchema.empty(TestServers.shared(new MariaDbLaunchConfig()));
+        assertThat(examine(schema.address()).results()).noneMatch(result -> result.check() == Check.CAPACITY);
+
+        schema.run("create table orders (id int primary key)");
+
+        assertThat(examine(schema.address()).results())
+                .anyMatch(result -> result.detail().contains("--single-transaction"));
+    }
+
+    @Test
     @Tag("slow")
     void onlyPlantedSettingsAreFound(@TempDir Path folder) {
         TestCertificate made = TestCertificate.make(folder, "san=ip:127.0.0.1");

@@ -4,11 +4,14 @@ import static io.locker.jdbc.mysql.MysqlTestSchema.PATIENT;
 import static io.locker.jdbc.mysql.MysqlTestSchema.takeOnce;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
+import io.locker.api.LockName;
+import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.MariaDbLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
@@ -20,6 +23,10 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -124,6 +131,46 @@ final class MariaDbSetupsTest {
             assertRefused(encrypted + "?ssl-mode=DISABLED", "denied access");
             assertRefused(encrypted + "?ssl-mode=REQUIRED&ssl-ca=" + client.certificate(), "PKIX");
             assertRefused(certified.replace("127.0.0.1:", "localhost:"), "hostname verification");
+        }
+    }
+
+    @Test
+    void aServerWithoutAutocommitGrantsLocks() {
+        try (TestServer server = TestServers.own(new MariaDbLaunchConfig("--init-connect=SET autocommit=0"))) {
+            MysqlTestSchema schema = MysqlTestSchema.empty(server);
+            schema.run("create user app", "grant all on " + schema.database() + ".* to app");
+
+            assertThat(takeOnce(schema.address("app"))).isPositive();
+            assertThat(schema.run("select version from locker_schema")).containsExactly("1");
+        }
+    }
+
+    /** Writes stay in their commit, where it would be unsafe to kill them. */
+    @Test
+    void writesThatWaitForAReplicaCountAgainstTheLimit() {
+        try (TestServer server = TestServers.own(new MariaDbLaunchConfig("--log-bin=log", "--server-id=1"))) {
+            MysqlTestSchema schema = MysqlTestSchema.empty(server);
+            takeOnce(schema.address());
+            try (StoreBackend store =
+                    MysqlTestSchema.open(schema.address() + "?connections=2", Duration.ofSeconds(2))) {
+                schema.run(
+                        "set global rpl_semi_sync_master_timeout = 600000",
+                        "set global rpl_semi_sync_master_wait_point = AFTER_SYNC",
+                        "set global rpl_semi_sync_master_enabled = 1");
+                AtomicInteger names = new AtomicInteger();
+
+                Await.until(Await.EVENTUALLY, "the client opens no further connection", () -> {
+                    LockName name = new LockName("name " + names.incrementAndGet());
+                    return String.valueOf(catchThrowable(() -> store.post(name, List.of("claim"), Set.of())))
+                            .contains("still working on requests that timed out");
+                });
+
+                assertThat(schema.run("select id from information_schema.processlist where info like 'commit%'"))
+                        .hasSizeBetween(1, 2);
+                assertThat(schema.rows()).isEmpty();
+                schema.run("set global rpl_semi_sync_master_enabled = 0");
+                Await.until("the client recovers", () -> catchThrowable(() -> store.names("", "", 1)) == null);
+            }
         }
     }
 

@@ -29,6 +29,17 @@ final class MysqlAddressTest {
                 .containsEntry("database", "my db");
     }
 
+    @Test
+    void tuningParametersOfBothDriversAreIgnored() {
+        String tuning =
+                "?cachePrepStmts=true&prepStmtCacheSize=250&prepStmtCacheSqlLimit=2048&useLocalSessionState=true"
+                        + "&cacheResultSetMetadata=true&cacheServerConfiguration=true&elideSetAutoCommits=true"
+                        + "&maintainTimeStats=false&tinyInt1isBit=false&tcpKeepAlive=true&useBulkStmts=true&autocommit=false";
+
+        assertThat(parse("mysql://h/d" + tuning).properties())
+                .isEqualTo(parse("mysql://h/d").properties());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             mysql://h/d?ssl-mode=REQUIRED                                      | trust

@@ -89,6 +89,13 @@ final class MysqlTestSchema implements StoreSubject {
         return open(address(), PATIENT.requestTimeout());
     }
 
+    /** Opens a backend that waits for the given period before it reinstalls missing tables. */
+    StoreBackend openWithQuietPeriod(Duration quietPeriod) {
+        MysqlAddress address = new MysqlAddress(BackendUri.parse(address()), null);
+        return MysqlBackend.open(
+                MysqlConnector.pool(address, 4), address.options(), "test", PATIENT.requestTimeout(), quietPeriod);
+    }
+
     static StoreBackend open(String address, Duration timeout) {
         return (StoreBackend) new MysqlBackendProvider()
                 .open(new OpenRequest(BackendUri.parse(address), timeout, TimeSource.system()));

@@ -89,6 +89,12 @@ final class PostgresAddressTest {
                 .containsEntry("socketTimeout", "2");
         assertThat(address("postgresql://db/app?connectTimeout=7").properties(PATIENCE))
                 .containsEntry("connectTimeout", "7");
+        assertThat(address("postgresql://db/app?loginTimeout=0&socketTimeout=600")
+                        .properties(PATIENCE))
+                .containsEntry("loginTimeout", "1.5")
+                .containsEntry("socketTimeout", "2");
+        assertThat(address("postgresql://db/app?loginTimeout=1").properties(PATIENCE))
+                .containsEntry("loginTimeout", "1");
     }
 
     @ParameterizedTest

@@ -198,7 +198,7 @@ final class PostgresOpeningTest {
 
         @Test
         void thatWerePartlyDroppedAreReportedWithARemedy() {
-            try (StoreBackend store = testSchema.open()) {
+            try (StoreBackend store = testSchema.openWithQuietPeriod(Duration.ZERO)) {
                 testSchema.run("drop table SCHEMA.locker_lock");
 
                 assertThatThrownBy(() -> use(store))

@@ -46,7 +46,7 @@ final class PostgresRecoveryTest {
                 "truncate SCHEMA.locker_lock, SCHEMA.locker_session; " + RESTORE
             })
     void revisionsKeepRisingAfterALossOfData(String loss) {
-        try (StoreBackend store = testSchema.open()) {
+        try (StoreBackend store = testSchema.openWithQuietPeriod(Duration.ZERO)) {
             store.sessions().open(new NewSession("old", LONG, "holder"), new WakeRecorder());
             long before = write(store, "a");
 

@@ -93,6 +93,13 @@ final class PostgresTestSchema implements AutoCloseable {
         return open(address(), PATIENT.requestTimeout());
     }
 
+    /** Opens a backend that waits for the given period before it reinstalls missing tables. */
+    StoreBackend openWithQuietPeriod(Duration quietPeriod) {
+        PostgresAddress address = PostgresAddress.of(BackendUri.parse(address()));
+        return PostgresBackend.open(
+                PostgresConnector.pool(address), address.options(), "test", PATIENT.requestTimeout(), quietPeriod);
+    }
+
     static StoreBackend open(String address, Duration requestTimeout) {
         OpenRequest request = new OpenRequest(BackendUri.parse(address), requestTimeout, TimeSource.system());
         return (StoreBackend) new PostgresBackendProvider().open(request);
