@@ -110,7 +110,7 @@ public final class DataSourceConnections implements ConnectionSource {
 
         @Override
         public void end(boolean usable) {
-            try (Connection ending = connection) {
+            try (connection) {
                 if (usable) {
                     restoreSettings();
                 } else {

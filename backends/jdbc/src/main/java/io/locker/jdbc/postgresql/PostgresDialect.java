@@ -25,7 +25,7 @@ final class PostgresDialect implements Dialect {
 
     /** An idle process belongs to the abandoned connection only if no pooler stands between. */
     private static final String MARKED = """
-             from pg_stat_activity, unnest(?::text[]) marker
+             from pg_catalog.pg_stat_activity, unnest(?::text[]) marker
             where strpos(query, '/* ' || marker || ' */') > 0 and (state <> 'idle' or marker like '%-' || pid)""";
 
     /** Only the role that logged in may see and end its processes. */

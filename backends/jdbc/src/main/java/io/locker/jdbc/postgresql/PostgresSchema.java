@@ -68,22 +68,23 @@ final class PostgresSchema {
      */
     private static final String CATALOG = """
             select
-              (select count(*) = 5 from pg_constraint
+              (select count(*) = 5 from pg_catalog.pg_constraint
                 where connamespace = to_regnamespace('@schema@') and contype = 'p' and conname in
                   ('locker_schema_pkey', 'locker_epoch_pkey', 'locker_lock_pkey', 'locker_inbox_pkey',
                    'locker_session_pkey')),
-              concat_ws(' ', (select count(*) || ' ' || max(oid) from pg_class where relpersistence <> 't'),
-                (select count(*) from pg_proc)),
-              exists (select from pg_stat_activity
+              concat_ws(' ',
+                (select count(*) || ' ' || max(oid) from pg_catalog.pg_class where relpersistence <> 't'),
+                (select count(*) from pg_catalog.pg_proc)),
+              exists (select from pg_catalog.pg_stat_activity
                   where datname = current_database() and application_name = 'pg_restore')
-                or exists (select from pg_stat_progress_copy
+                or exists (select from pg_catalog.pg_stat_progress_copy
                   where datname = current_database() and command is distinct from 'COPY TO')
-                or exists (select from pg_stat_progress_create_index where datname = current_database())""";
+                or exists (select from pg_catalog.pg_stat_progress_create_index where datname = current_database())""";
 
     private static final String EXISTING = """
             select to_regclass('@schema@.locker_schema') is not null, current_setting('server_encoding'),
               to_regnamespace('@schema@') is not null
-                and not exists (select from pg_class where relnamespace = to_regnamespace('@schema@'))""";
+                and not exists (select from pg_catalog.pg_class where relnamespace = to_regnamespace('@schema@'))""";
 
     private final String schema;
     private final PostgresRequestSender calls;
@@ -110,6 +111,8 @@ final class PostgresSchema {
         return in(
                 schema,
                 "do $locker$ begin\nperform pg_advisory_xact_lock(hashtextextended('locker schema', 0));\n"
+                        // Unlike an advisory lock, a lock on a table refreshes the session's cache of the catalog.
+                        + "perform from pg_catalog.pg_namespace limit 1;\n"
                         + "if to_regnamespace('@schema@') is null then\ncreate schema @schema@;\nend if;\n"
                         + "if to_regclass('@schema@.locker_schema') is null then\n" + definitions()
                         + "\nend if;\nend $locker$");

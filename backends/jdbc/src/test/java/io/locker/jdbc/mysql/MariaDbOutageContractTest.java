@@ -1,6 +1,5 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.testkit.outage.OutageContract;
 import io.locker.testkit.server.MariaDbLaunchConfig;
 import io.locker.testkit.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
@@ -8,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 /** The outage contract on MariaDB. */
 @Tag("ci")
 @Tag("one-java")
-final class MariaDbOutageContractTest extends OutageContract {
+final class MariaDbOutageContractTest extends MysqlOutageBase {
     @Override
     protected ServerLaunchConfig server() {
         return new MariaDbLaunchConfig();

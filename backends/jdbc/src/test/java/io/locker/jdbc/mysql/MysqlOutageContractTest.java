@@ -1,13 +1,12 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.testkit.outage.OutageContract;
 import io.locker.testkit.server.MysqlLaunchConfig;
 import io.locker.testkit.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 /** The outage contract on MySQL. */
 @Tag("slow")
-final class MysqlOutageContractTest extends OutageContract {
+final class MysqlOutageContractTest extends MysqlOutageBase {
     @Override
     protected ServerLaunchConfig server() {
         return new MysqlLaunchConfig();

@@ -52,8 +52,13 @@ final class MysqlTestSchema implements StoreSubject {
 
     static MysqlTestSchema empty(TestServer server) {
         String database = "locker_test_" + ProcessHandle.current().pid() + "_" + NUMBERS.incrementAndGet();
-        new MysqlTestSchema(server, "").run("create database " + database);
+        withoutDatabase(server).run("create database " + database);
         return new MysqlTestSchema(server, database);
+    }
+
+    /** Returns an instance whose connections have no current database. */
+    static MysqlTestSchema withoutDatabase(TestServer server) {
+        return new MysqlTestSchema(server, "");
     }
 
     private static Queue<String> free(TestServer server) {

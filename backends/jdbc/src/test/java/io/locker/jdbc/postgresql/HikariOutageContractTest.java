@@ -3,9 +3,13 @@ package io.locker.jdbc.postgresql;
 import com.zaxxer.hikari.HikariDataSource;
 import io.locker.Locker;
 import io.locker.LockerOptions;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.jdbc.connection.Connections;
+import io.locker.testkit.outage.BlockedWrites;
+import io.locker.testkit.server.FaultProxy;
+import io.locker.testkit.server.TestServer;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
@@ -13,12 +17,28 @@ import org.junit.jupiter.api.Tag;
 
 /** The outage contract on an application's HikariCP pool. */
 @Tag("slow")
-final class HikariOutageContractTest extends OutageContract {
+final class HikariOutageContractTest extends PostgresOutageBase {
     private final Set<HikariDataSource> pools = ConcurrentHashMap.newKeySet();
 
+    /** Another transaction locks all tables, as a migration or VACUUM FULL does. */
     @Override
-    protected ServerLaunchConfig server() {
-        return PostgresLaunchConfig.PLAIN;
+    protected BlockedWrites blockWrites(TestServer server, FaultProxy proxy) {
+        try {
+            Connection blocker = PostgresTestSchema.connect(server.url());
+            blocker.setAutoCommit(false);
+            try (Statement statement = blocker.createStatement()) {
+                statement.execute("lock table locker.locker_session, locker.locker_inbox, locker.locker_lock");
+            }
+            return () -> Connections.closeQuietly(blocker);
+        } catch (SQLException e) {
+            throw new IllegalStateException("The tables could not be locked.", e);
+        }
+    }
+
+    /** The application's pool has one connection. */
+    @Override
+    protected int connectionLimit() {
+        return CONNECTION_LIMIT + 1;
     }
 
     @Override
@@ -27,6 +47,7 @@ final class HikariOutageContractTest extends OutageContract {
         pools.add(pool);
         pool.setJdbcUrl("jdbc:" + address.replace("postgres@", ""));
         pool.setUsername("postgres");
+        pool.addDataSourceProperty("ApplicationName", "locker");
         pool.setMaximumPoolSize(1);
         return Locker.using(PostgresOptions.defaults().open(pool, options.requestTimeout()), options);
     }

@@ -1,22 +1,49 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.testkit.Await;
+import io.locker.testkit.outage.BlockedWrites;
 import io.locker.testkit.outage.OutageCluster;
-import io.locker.testkit.outage.OutageContract;
+import io.locker.testkit.outage.PasswordLogin;
+import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 
 /** The outage contract on a {@code postgresql:} address. */
 @Tag("ci")
 @Tag("one-java")
-final class PostgresOutageContractTest extends OutageContract {
+final class PostgresOutageContractTest extends PostgresOutageBase {
+    /** Commits wait for a synchronous standby that does not exist. */
     @Override
-    protected ServerLaunchConfig server() {
-        return PostgresLaunchConfig.PLAIN;
+    protected BlockedWrites blockWrites(TestServer server, FaultProxy proxy) {
+        requireStandbys(server, "absent");
+        return () -> requireStandbys(server, "");
+    }
+
+    private static void requireStandbys(TestServer server, String names) {
+        PostgresTestSchema database = PostgresTestSchema.on(server);
+        database.run("alter system set synchronous_standby_names = '" + names + "'", "select pg_reload_conf()");
+        Await.until(
+                "the server has the setting",
+                () -> database.look("show synchronous_standby_names").contains(names));
+    }
+
+    @Override
+    protected Optional<PasswordLogin> passwordLogin(TestServer server) {
+        Path rules = server.directory().resolve("data/pg_hba.conf");
+        try {
+            Files.writeString(rules, "host all rotated 127.0.0.1/32 scram-sha-256\n" + Files.readString(rules));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        PostgresTestSchema.on(server).run("create user rotated superuser password 'secret'", "select pg_reload_conf()");
+        return Optional.of(new PasswordLogin(server.url().replace("postgres@", "rotated@"), server.port(), "secret"));
     }
 
     /** The primary freezes, and its standby is promoted as a failover manager would do it. */
