@@ -181,7 +181,7 @@ class ShardGroupTest {
     }
 
     @Test
-    void aMemberThatBreaksKeepsItsWorkingShardsAndLeavesTheRestToOthers() {
+    void aMemberThatBreaksKeepsOnlyItsWorkingShards() {
         ShardMember first = group.join("a", listener);
         ShardMember second = joinSecond();
         ShardMember third = scene.client().shards("feed", SHARDS).join("c", new Recorder());
