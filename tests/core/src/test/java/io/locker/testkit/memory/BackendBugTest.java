@@ -11,6 +11,7 @@ import io.locker.internal.RetryPolicy;
 import io.locker.testkit.Await;
 import io.locker.testkit.memory.InterceptedBackend.Kind;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -78,7 +79,7 @@ final class BackendBugTest {
         Throwable failure = catchThrowableOfType(ExecutionException.class, () -> backend.call(call));
         assertThat(failure).rootCause().isSameAs(thrown);
         assertThat(failure).cause().isInstanceOf(LockException.class);
-        LockException seen = (LockException) failure.getCause();
+        LockException seen = (LockException) Objects.requireNonNull(failure.getCause());
         assertThat(RetryPolicy.mayPass(seen))
                 .as("the failure counts as an outage")
                 .isFalse();
