@@ -1,0 +1,125 @@
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.FilterResult;
+import org.junit.platform.engine.TestSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
+import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
+
+/**
+ * Runs the test classes that the arguments name, and exchanges files with {@link TestJvm} in the current directory.
+ *
+ * <p>A released test cannot be repaired if it depends on the speed of the machine. So a test that fails runs once more,
+ * alone, and the summary names it. A change of behaviour fails both times.
+ */
+final class TestMain {
+    static final String INTENDED = "intended.txt";
+    static final String LEFT_OUT = "left-out.txt";
+    static final String MATCHED = "matched.txt";
+    static final String SUMMARY = "summary.txt";
+    static final String FAILURES = "failures.txt";
+
+    private static final String PARALLEL = "junit.jupiter.execution.parallel.";
+
+    private final List<String> intended = Files.readAllLines(Path.of(INTENDED));
+    private final List<String> leftOut = Files.readAllLines(Path.of(LEFT_OUT));
+    private final Set<String> matched = new TreeSet<>();
+
+    private TestMain() throws IOException {}
+
+    public static void main(String[] classes) {
+        int status = 1;
+        try {
+            new TestMain().run(classes);
+            status = 0;
+        } catch (IOException | RuntimeException | Error e) {
+            e.printStackTrace();
+        }
+        // A failed test may have left threads behind.
+        System.exit(status);
+    }
+
+    private void run(String[] classes) throws IOException {
+        TestExecutionSummary first = execute(Stream.of(classes).map(DiscoverySelectors::selectClass), true);
+        if (first.getTestsFoundCount() == 0 && matched.isEmpty()) {
+            throw new IllegalStateException("JUnit found no tests. classes=" + List.of(classes));
+        }
+        List<String> summary = new ArrayList<>();
+        summary.add("%d passed, %d failed, %d skipped, %d intended differences, in %d s"
+                .formatted(
+                        first.getTestsSucceededCount(),
+                        first.getTotalFailureCount(),
+                        first.getTestsFoundCount() - first.getTestsSucceededCount() - first.getTestsFailedCount(),
+                        matched.size(),
+                        (first.getTimeFinished() - first.getTimeStarted()) / 1000));
+        List<String> failures = new ArrayList<>();
+        for (Failure failure : first.getFailures()) {
+            failure.getException().printStackTrace();
+            String id = failure.getTestIdentifier().getUniqueId();
+            TestExecutionSummary second = execute(Stream.of(DiscoverySelectors.selectUniqueId(id)), false);
+            if (second.getTotalFailureCount() == 0 && second.getTestsSucceededCount() > 0) {
+                summary.add("passed only when it ran again, alone: " + describe(failure));
+            } else {
+                failures.add(describe(failure));
+            }
+        }
+        Files.write(Path.of(MATCHED), matched);
+        Files.write(Path.of(SUMMARY), summary);
+        Files.write(Path.of(FAILURES), failures);
+    }
+
+    private TestExecutionSummary execute(Stream<DiscoverySelector> selectors, boolean parallel) {
+        PostDiscoveryFilter filter = test -> {
+            String name = test.getSource().map(TestMain::name).orElse("");
+            if (intended.contains(name)) {
+                matched.add(name);
+            }
+            return FilterResult.includedIf(!intended.contains(name) && !leftOut.contains(name));
+        };
+        SummaryGeneratingListener listener = new SummaryGeneratingListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectors.toList())
+                                .filters(filter)
+                                .configurationParameter("junit.jupiter.execution.timeout.default", "2 m")
+                                .configurationParameter(PARALLEL + "enabled", Boolean.toString(parallel))
+                                .configurationParameter(PARALLEL + "mode.classes.default", "concurrent")
+                                .configurationParameter(PARALLEL + "config.executor-service", "worker_thread_pool")
+                                .configurationParameter(PARALLEL + "config.dynamic.factor", "2")
+                                .build(),
+                        listener);
+        return listener.getSummary();
+    }
+
+    /** Returns one line: the test's name, a tab, and the start of the exception's text. */
+    private static String describe(Failure failure) {
+        String cause = failure.getException().toString().replaceAll("\\s+", " ");
+        return failure.getTestIdentifier().getSource().map(TestMain::name).orElse("JUnit") + "\t"
+                + cause.substring(0, Math.min(cause.length(), 400));
+    }
+
+    private static String name(TestSource source) {
+        if (source instanceof MethodSource method) {
+            return withoutPackage(method.getClassName()) + "#" + method.getMethodName();
+        }
+        return source instanceof ClassSource type ? withoutPackage(type.getClassName()) : source.toString();
+    }
+
+    private static String withoutPackage(String type) {
+        return type.substring(type.lastIndexOf('.') + 1);
+    }
+}

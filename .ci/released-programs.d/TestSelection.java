@@ -1,0 +1,140 @@
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import javassist.ClassPool;
+import javassist.bytecode.BadBytecode;
+import javassist.bytecode.ClassFile;
+
+/**
+ * The tests of a suite that use only public API, directly and through their helpers. Helpers are the suite's other
+ * classes, and the parts of the release's test kit that wait for conditions and start servers.
+ */
+final class TestSelection {
+    private static final String TEST_KIT_HELPER = "io\\.locker\\.testkit\\.(server\\.)?\\w+";
+
+    private final Release release;
+    private final Map<String, Path> sources;
+    private final Map<Path, Collection<String>> references = new HashMap<>();
+    private final List<String> classes = new ArrayList<>();
+    private final Set<String> types = new TreeSet<>();
+    private final Map<String, String> leftOut = new TreeMap<>();
+    private int repeated;
+
+    /** Selects the tests. A class whose sources are in {@code seen} ran for an earlier release; others are added. */
+    TestSelection(Release release, Suite suite, Set<List<String>> seen) throws IOException, BadBytecode {
+        this.release = release;
+        sources = Release.typesIn(suite.roots("java"));
+        for (String type : sources.keySet()) {
+            if (!type.endsWith("Test")) {
+                continue;
+            }
+            List<String> used = closure(Set.of(type), "").stream()
+                    .filter(this::isHelper)
+                    .toList();
+            if (!seen.add(textOf(type, used))) {
+                repeated++;
+            } else if (selectMethods(type)) {
+                classes.add(type);
+                types.addAll(used);
+            }
+        }
+    }
+
+    /** Returns the classes that have a selected test. */
+    List<String> classes() {
+        return classes;
+    }
+
+    /** Returns those classes together with their helpers. */
+    Set<String> types() {
+        return types;
+    }
+
+    /** Returns each test that is not selected, as {@code Class#method}, with an internal type that it uses. */
+    Map<String, String> leftOut() {
+        return leftOut;
+    }
+
+    /** Leaves out the tests of a class that use an internal type, and returns whether any test remains. */
+    private boolean selectMethods(String type) throws IOException, BadBytecode {
+        Path file = release.classes().resolve(type.replace('.', '/') + ".class");
+        TestMethods methods;
+        try (DataInputStream input = new DataInputStream(Files.newInputStream(file))) {
+            methods = new TestMethods(new ClassFile(input));
+        }
+        boolean remains = false;
+        for (String method : methods.names()) {
+            Set<String> direct = methods.typesUsedBy(method);
+            for (Path nested : release.classFiles(type)) {
+                direct.addAll(nested.equals(file) ? Set.of() : referencesOf(nested));
+            }
+            String test = type.substring(type.lastIndexOf('.') + 1) + "#" + method;
+            closure(direct, type).stream()
+                    .filter(this::isInternal)
+                    .findFirst()
+                    .ifPresent(internal -> leftOut.put(test, internal));
+            remains |= !leftOut.containsKey(test);
+        }
+        return remains;
+    }
+
+    /** Returns the given types and all that the helpers among them use, without looking into one of the helpers. */
+    private Set<String> closure(Set<String> start, String opaque) throws IOException {
+        Set<String> used = new TreeSet<>(start);
+        for (Deque<String> unread = new ArrayDeque<>(start); !unread.isEmpty(); ) {
+            String type = unread.remove();
+            if (isHelper(type) && !type.equals(opaque)) {
+                for (Path file : release.classFiles(type)) {
+                    referencesOf(file).stream().filter(used::add).forEach(unread::add);
+                }
+            }
+        }
+        return used;
+    }
+
+    private boolean isHelper(String type) {
+        return sources.containsKey(type) || type.matches(TEST_KIT_HELPER);
+    }
+
+    private boolean isInternal(String type) {
+        return type.startsWith("io.locker.") && !isHelper(type) && !release.apiTypes().contains(type);
+    }
+
+    private Collection<String> referencesOf(Path classFile) throws IOException {
+        if (!references.containsKey(classFile)) {
+            try (InputStream input = Files.newInputStream(classFile)) {
+                Collection<String> names = new ClassPool().makeClass(input).getRefClasses();
+                references.put(classFile, names.stream().map(Release::topLevel).toList());
+            }
+        }
+        return references.get(classFile);
+    }
+
+    private List<String> textOf(String test, List<String> used) throws IOException {
+        List<String> texts = new ArrayList<>(List.of(test));
+        for (String type : used) {
+            if (sources.containsKey(type)) {
+                texts.add(Files.readString(sources.get(type)));
+            }
+        }
+        return texts;
+    }
+
+    @Override
+    public String toString() {
+        return "%d classes to run, %d unchanged since an earlier release, %d tests left out for internal types"
+                .formatted(classes.size(), repeated, leftOut.size());
+    }
+}
