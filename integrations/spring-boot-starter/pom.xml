@@ -15,6 +15,7 @@
 
   <properties>
     <module.name>io.locker.spring</module.name>
+    <newest-boot.version>4.2.1</newest-boot.version>
   </properties>
 
   <dependencies>
@@ -187,6 +188,11 @@
     </dependency>
     <!-- The compiler warns if it cannot read the annotations in these libraries. -->
     <dependency>
+      <groupId>org.checkerframework</groupId>
+      <artifactId>checker-qual</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>com.google.code.findbugs</groupId>
       <artifactId>jsr305</artifactId>
       <version>${jsr305.version}</version>
@@ -313,4 +319,54 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Runs the JPA tests again with the libraries of the newest Spring Boot, whose Hibernate has another SPI. -->
+      <id>newest-boot</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>newest-boot</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/LockedJpa*Test.java</include>
+                  </includes>
+                  <reportNameSuffix>newest-boot</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <exclude>org.springframework</exclude>
+                    <exclude>org.springframework.boot</exclude>
+                    <exclude>org.springframework.data</exclude>
+                    <exclude>org.hibernate.*</exclude>
+                    <exclude>jakarta.persistence</exclude>
+                    <exclude>org.jboss.logging</exclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <dependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-starter-data-jpa</artifactId>
+                      <version>${newest-boot.version}</version>
+                      <exclusions>
+                        <exclusion>
+                          <groupId>org.springframework.boot</groupId>
+                          <artifactId>spring-boot-starter-logging</artifactId>
+                        </exclusion>
+                      </exclusions>
+                    </dependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

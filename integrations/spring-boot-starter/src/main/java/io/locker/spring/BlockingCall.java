@@ -40,41 +40,116 @@ final class BlockingCall {
 
     private final LockedMethod method;
     private final ProxyMethodInvocation call;
-    private final List<LockRequest> requests;
-    private final CurrentHolds currentHolds;
-    private final List<ReentrantHold> entered = new ArrayList<>();
-    private boolean acquiredAny;
+    private final CallHolds locks;
+    private final List<PersistenceContexts.Scope> scopes = new ArrayList<>();
 
-    BlockingCall(
-            LockedMethod method, ProxyMethodInvocation call, List<LockRequest> requests, CurrentHolds currentHolds) {
+    /** Whether the method's transaction began before its locks were granted. */
+    private boolean olderTransaction;
+
+    private boolean started;
+
+    BlockingCall(LockedMethod method, ProxyMethodInvocation call, CallHolds locks) {
         this.method = method;
         this.call = call;
-        this.requests = requests;
-        this.currentHolds = currentHolds;
+        this.locks = locks;
     }
 
-    /** The inner advice: it runs inside the transaction that the method's own annotation has begun. */
+    static PoolDeadlocks newPoolDeadlocks() {
+        return new PoolDeadlocks(STAGES);
+    }
+
+    private static @Nullable BlockingCall of(MethodInvocation inner) {
+        return ((ProxyMethodInvocation) inner).getUserAttribute(ATTRIBUTE) instanceof BlockingCall outer ? outer : null;
+    }
+
+    /** The advice just outside the method's {@code @Transactional}, which may have to wait for a connection. */
+    static @Nullable Object beforeTransaction(MethodInvocation inner) throws Throwable {
+        BlockingCall outer = of(inner);
+        if (outer == null || outer.started) {
+            return inner.proceed();
+        }
+        outer.locks.startConnecting();
+        try {
+            return inner.proceed();
+        } finally {
+            outer.locks.stopConnecting();
+        }
+    }
+
+    /** The advice just inside the method's {@code @Transactional}. */
+    static @Nullable Object afterTransactionBegan(MethodInvocation inner) throws Throwable {
+        BlockingCall outer = of(inner);
+        if (outer != null) {
+            outer.locks.stopConnecting();
+            outer.enterAgainIfReleased();
+        }
+        return inner.proceed();
+    }
+
+    private void enterAgainIfReleased() throws InterruptedException {
+        if (!locks.isComplete()) {
+            locks.enterAll();
+        }
+    }
+
+    /** The innermost advice: it runs inside the transaction that the method's own annotation has begun. */
     static @Nullable Object joinTransaction(MethodInvocation inner, TransactionGuard guard) throws Throwable {
-        return ((ProxyMethodInvocation) inner).getUserAttribute(ATTRIBUTE) instanceof BlockingCall outer
-                ? outer.runInTransaction(inner, guard)
-                : inner.proceed();
+        BlockingCall outer = of(inner);
+        return outer == null ? inner.proceed() : outer.runInTransaction(inner, guard);
     }
 
     private @Nullable Object runInTransaction(MethodInvocation inner, TransactionGuard guard) throws Throwable {
-        entered.forEach(TransactionHoldBinder::join);
+        if (!started) {
+            locks.connectIfContended();
+            enterAgainIfReleased();
+            method.passHolds(inner.getArguments(), holds());
+            started = true;
+        }
+        locks.entered().forEach(TransactionHoldBinder::join);
         // The guard waits for an earlier holder's commit, so it must precede the refresh.
         if (method.annotation().guard()) {
             guard.check(holds());
+        } else if (olderTransaction && locks.acquiredAny()) {
+            method.callersTransaction().warnOfSnapshot();
         }
-        if (acquiredAny && method.annotation().refresh()) {
-            PersistenceContexts.refresh();
-        }
-        Object result = method.annotation().interruptOnLoss() ? proceedInterruptibly(inner) : inner.proceed();
+        Object result = method.annotation().refresh() ? proceedWithCurrentEntities(inner) : proceed(inner);
         if (result instanceof Future<?> || result instanceof CompletionStage<?>) {
             return result;
         }
         ReturnKind.checkValue(result);
         return TransactionHoldBinder.commitsUnseen() ? outcome(LossCheck.atEndOfWork(holds()), result, null) : result;
+    }
+
+    private @Nullable Object proceedWithCurrentEntities(MethodInvocation inner) throws Throwable {
+        List<PersistenceContexts.Scope> opened = PersistenceContexts.scopes(olderTransaction);
+        scopes.addAll(opened);
+        try {
+            opened.forEach(scope -> scope.enter(inner.getArguments()));
+            Object result;
+            try {
+                result = proceed(inner);
+            } catch (Exception failure) {
+                checkWritesDespite(opened, failure);
+                throw failure;
+            }
+            opened.forEach(PersistenceContexts.Scope::checkWrites);
+            return result;
+        } finally {
+            opened.forEach(PersistenceContexts.Scope::exit);
+        }
+    }
+
+    /** The transaction may still commit: after a checked exception, or if the caller catches it. */
+    private static void checkWritesDespite(List<PersistenceContexts.Scope> opened, Exception failure) {
+        try {
+            opened.forEach(PersistenceContexts.Scope::checkWrites);
+        } catch (RuntimeException lostUpdate) {
+            failure.addSuppressed(lostUpdate);
+        }
+    }
+
+    private @Nullable Object proceed(MethodInvocation inner) throws Throwable {
+        return method.annotation().interruptOnLoss() ? proceedInterruptibly(inner) : inner.proceed();
     }
 
     private @Nullable Object proceedInterruptibly(MethodInvocation inner) throws Throwable {
@@ -85,7 +160,7 @@ final class BlockingCall {
     }
 
     private List<Hold> holds() {
-        return entered.stream().map(ReentrantHold::hold).toList();
+        return locks.holds();
     }
 
     /** As {@link #run()}, with the failures of the lock in the future. */
@@ -101,49 +176,21 @@ final class BlockingCall {
     @Nullable
     Object run() throws Throwable {
         try {
-            enterAll();
+            locks.enterAll();
+            return runLocked();
         } catch (LockTimeoutException busy) {
+            if (locks.awaited() == null) {
+                throw busy; // the method's own exception
+            }
             return method.whenBusy(call, busy);
         } catch (InterruptedException e) {
-            if (ReflectionUtils.declaresException(call.getMethod(), InterruptedException.class)) {
+            if (locks.awaited() == null
+                    || ReflectionUtils.declaresException(call.getMethod(), InterruptedException.class)) {
                 throw e;
             }
             Thread.currentThread().interrupt();
-            throw new CancellationException("The wait for the lock was interrupted. name="
-                            + requests.get(entered.size()).name())
+            throw new CancellationException("The wait for the lock was interrupted. name=" + locks.awaited())
                     .initCause(e);
-        }
-        return runLocked();
-    }
-
-    /** Enters all locks or none. */
-    private void enterAll() throws InterruptedException {
-        long start = System.nanoTime();
-        try {
-            for (LockRequest request : requests) {
-                ReentrantHold held = currentHolds.reenter(request);
-                if (held == null) {
-                    releaseConnectionsBefore(request);
-                    held = currentHolds.acquire(entered.isEmpty() ? request : request.waitingSince(start));
-                    acquiredAny = true;
-                }
-                entered.add(held);
-            }
-            if (entered.size() > 1) {
-                holds().forEach(Hold::check);
-            }
-        } catch (InterruptedException | RuntimeException | Error e) {
-            entered.forEach(ReentrantHold::leave);
-            throw e;
-        }
-    }
-
-    /** Any request may have to wait, because this process does not know what other instances hold. */
-    private void releaseConnectionsBefore(LockRequest request) {
-        boolean mayWait =
-                request.options().waitAtMost().map(wait -> !wait.isZero()).orElse(true);
-        if (mayWait && method.annotation().refresh()) {
-            PersistenceContexts.releaseIdleConnections();
         }
     }
 
@@ -153,10 +200,11 @@ final class BlockingCall {
         LossCheck check;
         try {
             if (!method.suspendsTransaction()) {
-                entered.forEach(TransactionHoldBinder::join);
+                olderTransaction = CallersTransaction.isActive();
+                locks.entered().forEach(TransactionHoldBinder::join);
             }
             call.setUserAttribute(ATTRIBUTE, this);
-            result = method.proceed(call, holds());
+            result = proceedAndGiveBack();
             if (result instanceof CompletionStage<?> work
                     && !work.toCompletableFuture().isDone()) {
                 return holdUntilDone(work.toCompletableFuture());
@@ -168,9 +216,21 @@ final class BlockingCall {
             failure = e;
         } finally {
             check = LossCheck.atEndOfWork(holds());
-            entered.forEach(ReentrantHold::leave);
+            locks.entered().forEach(ReentrantHold::leave);
         }
         return outcome(check, result, failure);
+    }
+
+    private @Nullable Object proceedAndGiveBack() throws Throwable {
+        Object result;
+        try {
+            result = method.proceed(call, holds());
+        } catch (Throwable failure) {
+            scopes.forEach(scope -> scope.giveBack(null, false));
+            throw failure;
+        }
+        scopes.forEach(scope -> scope.giveBack(result, true));
+        return result;
     }
 
     private static @Nullable Object outcome(LossCheck check, @Nullable Object result, @Nullable Throwable failure)
@@ -196,12 +256,12 @@ final class BlockingCall {
     /** Cancelling the returned future releases nothing, because the work behind a future goes on. */
     private CompletableFuture<?> holdUntilDone(CompletableFuture<?> work) {
         CompletableFuture<@Nullable Object> outcome = new CompletableFuture<>();
-        entered.forEach(held -> held.keepFor(work));
+        locks.entered().forEach(held -> held.keepFor(work));
         Executor stages = withCallersClassLoader();
         holds().forEach(hold -> hold.lost().thenRunAsync(() -> work.cancel(true), stages));
         work.whenComplete((result, failure) -> {
             LossCheck check = LossCheck.atEndOfWork(holds());
-            CompletableFuture<?> released = CompletableFuture.allOf(entered.stream()
+            CompletableFuture<?> released = CompletableFuture.allOf(locks.entered().stream()
                     .map(held -> held.futureEnded(work) ? held.hold().releaseAsync() : work)
                     .toArray(CompletableFuture<?>[]::new));
             released.whenCompleteAsync(

@@ -65,8 +65,23 @@ public @interface Locked {
     /** {@return whether the database checks the fencing token at the start of the method's JPA or JDBC transaction} */
     boolean guard() default false;
 
-    /** {@return whether to reload the JPA entities that the caller loaded before the lock was granted} */
+    /**
+     * Says whether the method sees the current state of the JPA entities that it uses, even if the caller loaded them
+     * before the lock was granted. If it cannot, and a write would lose an update, the call throws an
+     * {@code OptimisticLockingFailureException}. Entities that no other writer has changed are not touched.
+     *
+     * @return whether to refresh entities and check their writes
+     */
     boolean refresh() default true;
+
+    /**
+     * Says whether a request under open-in-view returns its idle connection to the pool before it waits. Long waits
+     * then occupy no connection, but the method may get another one. Do not set this if the request has set a tenant or
+     * anything else on its connection.
+     *
+     * @return whether to return the connection
+     */
+    boolean returnConnection() default false;
 
     /** {@return whether the loss of the hold interrupts the thread that runs the method} */
     boolean interruptOnLoss() default false;

@@ -36,11 +36,13 @@ final class LockedMethod {
     private final boolean suspendsTransaction;
     private final AcquireOptions options;
     private final @Nullable Method fallback;
+    private final CallersTransaction callersTransaction;
 
     /** Throws an {@link IllegalStateException} that names the method if the annotation cannot work there. */
     LockedMethod(Method method, Class<?> beanClass, Locked locked, Environment environment, BeanFactory beans) {
         this.method = method;
         this.locked = locked;
+        callersTransaction = new CallersTransaction(ClassUtils.getQualifiedMethodName(method, beanClass));
         try {
             require(
                     (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,
@@ -158,12 +160,21 @@ final class LockedMethod {
         return suspendsTransaction;
     }
 
+    CallersTransaction callersTransaction() {
+        return callersTransaction;
+    }
+
+    /** Returns whether a release frees the lock, which it does not before the end of {@code holdAtLeast}. */
+    boolean releasesAtOnce() {
+        return options.holdAtLeast().isZero();
+    }
+
     /**
      * Returns whether each attempt of {@code @Retryable} acquires the lock anew. If not, all attempts share one hold,
      * because a later one could be skipped, or would wait for the {@code holdAtLeast} of the first.
      */
     boolean acquiresPerAttempt() {
-        return locked.onBusy() == OnBusy.THROW && options.holdAtLeast().isZero();
+        return locked.onBusy() == OnBusy.THROW && releasesAtOnce();
     }
 
     /** Returns the locks of one call, sorted by name so that two calls cannot deadlock. */
@@ -182,6 +193,12 @@ final class LockedMethod {
     @Nullable
     Object proceed(ProxyMethodInvocation call, List<Hold> holds) throws Throwable {
         Object[] arguments = call.getArguments().clone();
+        passHolds(arguments, holds);
+        return call.invocableClone(arguments).proceed();
+    }
+
+    /** Sets the arguments that receive the call's hold or token. */
+    void passHolds(Object[] arguments, List<Hold> holds) {
         Class<?>[] types = method.getParameterTypes();
         for (int at = 0; at < types.length; at++) {
             if (types[at] == Hold.class) {
@@ -190,7 +207,6 @@ final class LockedMethod {
                 arguments[at] = holds.get(0).token();
             }
         }
-        return call.invocableClone(arguments).proceed();
     }
 
     /** The result of a call that did not get the lock; null stands for an empty future or publisher too. */

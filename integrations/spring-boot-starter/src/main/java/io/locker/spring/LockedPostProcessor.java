@@ -48,6 +48,9 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private final transient Map<MethodClassKey, LockedMethod> methods = new ConcurrentHashMap<>();
     private final transient Map<String, Object> earlyProxies = new ConcurrentHashMap<>();
     private final transient Advisor locking = advisorOf(call -> invoke(call, false));
+    private final transient PoolDeadlocks poolDeadlocks = BlockingCall.newPoolDeadlocks();
+    private final transient Advisor beforeTransaction = advisorOf(BlockingCall::beforeTransaction);
+    private final transient Advisor afterTransactionBegan = advisorOf(BlockingCall::afterTransactionBegan);
     private final transient Advisor lockingPerAttempt = advisorOf(call -> invoke(call, true));
     private final transient Advisor joining;
     private final transient TransactionGuard guard;
@@ -180,6 +183,10 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         // The last advice of a repository or an HTTP client does the work itself, and calls no further advice.
         proxy.addAdvisor(
                 AopUtils.isJdkDynamicProxy(proxy) ? Math.max(afterRetry, afterTransaction) : advisors.length, joining);
+        if (afterTransaction > 0) {
+            proxy.addAdvisor(afterTransaction, afterTransactionBegan);
+            proxy.addAdvisor(afterTransaction - 1, beforeTransaction);
+        }
         proxy.addAdvisor(afterRetry, lockingPerAttempt);
     }
 
@@ -206,9 +213,13 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         }
         List<LockRequest> requests = method.requestsFor(call, locker.obtain());
         return switch (method.returnKind()) {
-            case VALUE -> new BlockingCall(method, call, requests, holds.obtain()).run();
-            case FUTURE -> new BlockingCall(method, call, requests, holds.obtain()).runForFuture();
+            case VALUE -> blockingCall(method, call, requests).run();
+            case FUTURE -> blockingCall(method, call, requests).runForFuture();
             case MONO, FLUX -> new ReactiveCall(method, call, requests).assemble();
         };
+    }
+
+    private BlockingCall blockingCall(LockedMethod method, ProxyMethodInvocation call, List<LockRequest> requests) {
+        return new BlockingCall(method, call, new CallHolds(method, requests, holds.obtain(), poolDeadlocks));
     }
 }

@@ -10,9 +10,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.transaction.reactive.TransactionContext;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.ContextView;
 
 /**
  * One call of a {@link Locked} method that returns a publisher. Each subscription takes the lock and calls the method.
@@ -28,9 +30,25 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
 
     /** Returns the Mono or Flux. A Mono gives its value after the release, unless abandoned code delays that. */
     Object assemble() {
-        Flux<Object> locked = Flux.defer(() -> acquireRest(List.of(), new RunningTasks(), System.nanoTime()))
+        Flux<Object> locked = Flux.deferContextual(context -> {
+                    if (CallersTransaction.isSupported()
+                            && !method.suspendsTransaction()
+                            && Transactions.isActive(context)) {
+                        method.callersTransaction().warnOfReactiveTransaction();
+                    }
+                    return acquireRest(List.of(), new RunningTasks(), System.nanoTime());
+                })
                 .onErrorResume(Busy.class, busy -> deferred(() -> method.whenBusy(call, busy.timeout)));
         return method.returnKind() == ReturnKind.MONO ? locked.singleOrEmpty() : locked;
+    }
+
+    /** The part that needs spring-tx. */
+    private static final class Transactions {
+        static boolean isActive(ContextView context) {
+            return context.<TransactionContext>getOrEmpty(TransactionContext.class)
+                    .filter(TransactionContext::isActualTransactionActive)
+                    .isPresent();
+        }
     }
 
     /** Distinguishes this call's timeout from one that the method itself throws. */

@@ -1,206 +1,145 @@
 package io.locker.spring;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.hibernate.Hibernate;
-import org.hibernate.SessionFactory;
-import org.hibernate.StatelessSession;
-import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
-import org.hibernate.engine.spi.SessionImplementor;
-import org.hibernate.persister.collection.CollectionPersister;
-import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.BasicType;
-import org.hibernate.type.CollectionType;
-import org.hibernate.type.CompositeType;
-import org.hibernate.type.Type;
+import org.hibernate.type.EntityType;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Compares the loaded entities of one type with the database in batches: one query for their rows, and one for each
- * collection attribute that is loaded. An entity that cannot be compared counts as stale.
- */
+/** Compares entities and collections with the database, with one query for each type. It changes nothing. */
 final class RowComparison {
-    private static final Logger LOG = System.getLogger(Locked.class.getName());
-
-    private final SessionImplementor session;
     private final RowReader reader;
-    private final List<LoadedEntity> entities;
-    private final EntityPersister persister;
-    private final List<Attribute> columns = new ArrayList<>();
-    private final List<Attribute> collections = new ArrayList<>();
+    private final ColumnRounding rounding;
 
-    /** An attribute that is not embedded any further, and how to get it from an entity's properties. */
-    private record Attribute(String path, Type type, Function<Object[], @Nullable Object> value) {}
+    enum Verdict {
+        SAME,
+        /** Another writer has changed the row. */
+        CHANGED,
+        /** Another writer has deleted the row, or made a restriction hide it. */
+        GONE,
+        /** Queries do not find the row, or cannot be sent, and no other writer is known to be the cause. */
+        UNKNOWN
+    }
 
-    private RowComparison(SessionImplementor session, RowReader reader, List<LoadedEntity> entities) {
-        this.session = session;
+    /**
+     * What the database says about one entity.
+     *
+     * @param row the comparable value of each column that was selected
+     * @param differing the columns that differ from the state that the session knows
+     */
+    record Result(LoadedEntity entity, Verdict verdict, Map<String, @Nullable Object> row, List<Attribute> differing) {}
+
+    RowComparison(RowReader reader) {
         this.reader = reader;
-        this.entities = entities;
-        persister = entities.get(0).entry().getPersister();
+        rounding = new ColumnRounding(reader);
     }
 
-    /** Returns the instances that may differ from the database. */
-    static Set<Object> possiblyStale(SessionImplementor session, List<LoadedEntity> entities) {
-        Set<Object> stale = Collections.newSetFromMap(new IdentityHashMap<>());
-        Map<String, List<LoadedEntity>> byType = entities.stream()
-                .filter(entity -> entity.entry().isExistsInDatabase())
-                .collect(Collectors.groupingBy(entity -> entity.entry().getEntityName()));
-        if (!byType.isEmpty()) {
-            SessionFactory factory = session.getFactory();
-            session.doWork(connection -> {
-                try (StatelessSession queries = factory.withStatelessOptions()
-                        .connection(connection)
-                        .tenantIdentifier(session.getTenantIdentifierValue())
-                        .openStatelessSession()) {
-                    for (List<LoadedEntity> ofType : byType.values()) {
-                        new RowComparison(session, new RowReader(queries, connection), ofType).addStaleTo(stale);
-                    }
+    /** Compares entities. The reason for a missing row costs further queries, and is sought only where it matters. */
+    List<Result> compare(List<LoadedEntity> entities, Predicate<LoadedEntity> explainIfMissing) {
+        List<Result> results = new ArrayList<>();
+        for (List<LoadedEntity> ofType :
+                group(entities, each -> each.persister().getEntityName())) {
+            List<Attribute> columns = fetchedColumns(ofType);
+            Optional<RowReader.Rows> rows = reader.read(ofType, columns, "", "");
+            for (LoadedEntity entity : ofType) {
+                List<Object[]> found = rows.map(all -> all.of(entity)).orElse(List.of());
+                if (found.size() == 1) {
+                    results.add(compare(entity, columns, found.get(0)));
+                } else if (rows.isEmpty() || !found.isEmpty() || !explainIfMissing.test(entity)) {
+                    // The id of an entity that maps a view may not be unique.
+                    results.add(new Result(entity, Verdict.UNKNOWN, Map.of(), List.of()));
+                } else if (ofType.size() > 1) {
+                    results.addAll(compare(List.of(entity), explainIfMissing));
+                } else {
+                    results.add(new Result(entity, explainMissingRow(entity), Map.of(), List.of()));
                 }
-            });
-        }
-        return stale;
-    }
-
-    private void addStaleTo(Set<Object> stale) throws SQLException {
-        try {
-            IntStream.range(0, persister.getPropertyNames().length)
-                    .forEach(at -> flatten(new Attribute(
-                            "e." + persister.getPropertyNames()[at],
-                            persister.getPropertyTypes()[at],
-                            values -> values[at])));
-            compareRows(stale);
-            for (Attribute collection : collections) {
-                compareCollection(collection, stale);
-            }
-        } catch (RuntimeException e) {
-            LOG.log(Level.DEBUG, "@Locked cannot compare entities in a batch. entity=" + persister.getEntityName(), e);
-            if (reader.hasTable(persister.getEntityName())) {
-                entities.forEach(entity -> stale.add(entity.instance()));
             }
         }
+        return results;
     }
 
-    private void flatten(Attribute attribute) {
-        if (attribute.type() instanceof CompositeType embedded) {
-            IntStream.range(0, embedded.getSubtypes().length).forEach(at -> flatten(part(attribute, embedded, at)));
-        } else if (attribute.type().isCollectionType()) {
-            collections.add(attribute);
-        } else if (!attribute.path().matches("e\\._(identifierMapper\\..*|.*Backref)")) { // Hibernate's synthetic ones
-            columns.add(attribute);
-        }
+    private static <T> Collection<List<T>> group(List<T> items, Function<T, String> key) {
+        return items.stream()
+                .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+                .values();
     }
 
-    private Attribute part(Attribute whole, CompositeType type, int at) {
-        return new Attribute(whole.path() + "." + type.getPropertyNames()[at], type.getSubtypes()[at], values -> {
-            Object value = whole.value().apply(values);
-            return value == null || isUnfetched(value) ? value : type.getPropertyValue(value, at, session);
-        });
+    private static List<Attribute> fetchedColumns(List<LoadedEntity> ofType) {
+        return ofType.get(0)
+                .columns()
+                .filter(column ->
+                        !ofType.stream().allMatch(entity -> Attribute.isUnfetched(column.in(entity.loadedValues()))))
+                .toList();
     }
 
-    private void compareRows(Set<Object> stale) throws SQLException {
-        columns.removeIf(column ->
-                entities.stream().allMatch(entity -> isUnfetched(column.value().apply(entity.values()))));
-        StringBuilder select = new StringBuilder("select id(e)");
-        StringBuilder from = new StringBuilder(" from " + persister.getEntityName() + " e");
+    private Result compare(LoadedEntity entity, List<Attribute> columns, Object[] stored) {
+        Object[] loaded = entity.loadedValues();
+        Map<String, @Nullable Object> row = new HashMap<>();
+        List<Attribute> differing = new ArrayList<>();
+        int version = entity.versionProperty();
         for (int at = 0; at < columns.size(); at++) {
             Attribute column = columns.get(at);
-            if (column.type().isEntityType()) {
-                select.append(", id(j" + at + ")");
-                from.append(" left join " + column.path() + " j" + at);
-            } else {
-                select.append(", " + column.path());
+            row.put(column.path(), stored[at]);
+            Object known = column.property() == version && !entity.isReadOnly()
+                    ? entity.entry().getVersion()
+                    : entity.comparable(column, loaded);
+            if (!rounding.isStoredAs(column, known, stored[at])) {
+                differing.add(column);
             }
         }
-        Map<Object, List<Object[]>> rows = reader.read(select.append(from).toString(), idsOf(entities));
-        for (LoadedEntity entity : entities) {
-            // The id of an entity that maps a view may not be unique.
-            if (rows.getOrDefault(entity.entry().getId(), List.of()).stream().noneMatch(row -> matches(entity, row))) {
-                stale.add(entity.instance());
-            }
-        }
+        boolean changed = differing.stream().anyMatch(column -> provesAnotherWriter(entity, column));
+        return new Result(entity, changed ? Verdict.CHANGED : Verdict.SAME, row, differing);
     }
 
-    private boolean matches(LoadedEntity entity, Object[] row) {
+    /** A program may change an attribute that Hibernate does not write, such as the inverse side of a one-to-one. */
+    private static boolean provesAnotherWriter(LoadedEntity entity, Attribute column) {
+        return column.property() == entity.versionProperty()
+                || (column.written() && !(column.type() instanceof EntityType reference && reference.isOneToOne()));
+    }
+
+    /** Hibernate's snapshot ignores restrictions, so it finds a row that the program has soft-deleted itself. */
+    private Verdict explainMissingRow(LoadedEntity entity) {
+        Object[] stored = entity.persister().getDatabaseSnapshot(entity.entry().getId(), entity.session());
         Object[] loaded = entity.loadedValues();
-        return IntStream.range(0, columns.size())
-                .allMatch(at -> isSame(
-                        entity, columns.get(at).type(), columns.get(at).value().apply(loaded), row[at + 1]));
+        boolean gone = stored == null
+                || entity.columns()
+                        .filter(column -> entity.persister().getPropertyTypes()[column.property()] instanceof BasicType
+                                && provesAnotherWriter(entity, column))
+                        .anyMatch(column -> !rounding.isStoredAs(column, column.in(loaded), column.in(stored)));
+        return gone ? Verdict.GONE : Verdict.UNKNOWN;
     }
 
-    private boolean isSame(LoadedEntity entity, Type type, @Nullable Object loaded, @Nullable Object stored) {
-        if (isUnfetched(loaded)) {
-            return false;
+    /** Reports each collection whose rows differ from the elements that the session has last read or written. */
+    void compareCollections(
+            List<LoadedCollection> collections, BiConsumer<LoadedCollection, LoadedCollection.Difference> differing) {
+        for (List<LoadedCollection> ofRole : group(
+                collections,
+                each -> each.owner().persister().getEntityName()
+                        + each.attribute().path())) {
+            LoadedCollection first = ofRole.get(0);
+            reader.read(
+                            ofRole.stream().map(LoadedCollection::owner).toList(),
+                            first.columns(),
+                            " join " + first.attribute().path() + " c",
+                            first.hasPositions() ? " order by index(c)" : "")
+                    .ifPresent(rows -> ofRole.forEach(collection -> {
+                        var difference = collection.difference(
+                                collection.snapshot(),
+                                collection.selected(rows.of(collection.owner())),
+                                rounding::isStoredAs);
+                        if (!difference.isEmpty()) {
+                            differing.accept(collection, difference);
+                        }
+                    }));
         }
-        if (loaded == null || stored == null) {
-            return loaded == null && stored == null;
-        }
-        if (type.isEntityType()) {
-            return stored.equals(session.getContextEntityIdentifier(loaded));
-        }
-        if (type instanceof BasicType<?> basic && basic.getValueConverter() != null) {
-            return Objects.deepEquals(basic.convertToRelationalValue(loaded), basic.convertToRelationalValue(stored));
-        }
-        return type.isEqual(loaded, stored) || entity.isStoredAlike(type, loaded, stored);
-    }
-
-    private void compareCollection(Attribute attribute, Set<Object> stale) throws SQLException {
-        CollectionPersister mapping = session.getFactory()
-                .getMappingMetamodel()
-                .getCollectionDescriptor(((CollectionType) attribute.type()).getRole());
-        // Only a refresh evicts a collection from the second-level cache.
-        List<LoadedEntity> owners = entities.stream()
-                .filter(entity ->
-                        mapping.hasCache() || isLoaded(attribute.value().apply(entity.values())))
-                .toList();
-        Type element = ((CollectionType) attribute.type()).getElementType(session.getFactory());
-        boolean ordered = mapping.hasIndex() || mapping.hasOrdering() || mapping.hasManyToManyOrdering();
-        if (owners.isEmpty() || ordered || mapping.hasCache() || element instanceof CompositeType) {
-            owners.forEach(owner -> stale.add(owner.instance()));
-            return;
-        }
-        Map<Object, List<Object[]>> rows = reader.read(
-                "select id(e), " + (element.isEntityType() ? "id(c)" : "c") + " from " + persister.getEntityName()
-                        + " e join " + attribute.path() + " c",
-                idsOf(owners));
-        for (LoadedEntity owner : owners) {
-            if (!(attribute.value().apply(owner.values()) instanceof Collection<?> loaded)
-                    || !hasSameElements(
-                            loaded, element, rows.getOrDefault(owner.entry().getId(), List.of()))) {
-                stale.add(owner.instance());
-            }
-        }
-    }
-
-    private boolean hasSameElements(Collection<?> loaded, Type element, List<Object[]> rows) {
-        Map<Object, Integer> surplus = new HashMap<>();
-        rows.forEach(row -> surplus.merge(row[1], 1, Integer::sum));
-        loaded.forEach(each -> surplus.merge(
-                element.isEntityType() ? session.getContextEntityIdentifier(each) : each, -1, Integer::sum));
-        return surplus.values().stream().allMatch(count -> count == 0);
-    }
-
-    private static boolean isLoaded(@Nullable Object collection) {
-        return !isUnfetched(collection) && Hibernate.isInitialized(collection);
-    }
-
-    private static boolean isUnfetched(@Nullable Object value) {
-        return LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(value);
-    }
-
-    private static List<Object> idsOf(List<LoadedEntity> entities) {
-        return entities.stream().map(entity -> entity.entry().getId()).toList();
     }
 }

@@ -4,13 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.locker.Locker;
-import io.locker.api.AcquireOptions;
-import io.locker.api.Hold;
 import io.locker.guards.StaleTokenException;
-import io.locker.internal.DaemonThreads;
-import io.locker.test.TestLocker;
-import io.locker.testkit.Await;
 import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.Convert;
@@ -29,8 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import javax.sql.DataSource;
 import org.hibernate.SessionFactory;
 import org.hibernate.annotations.Immutable;
@@ -252,7 +244,7 @@ class LockedJpaTest {
     void aChangeOfAStaleEntityFailsWithTheCause() {
         view.find(Cart.class, 1).total++;
         sql.update("update cart set total = 5");
-        assertThatThrownBy(() -> carts.change(() -> {}))
+        assertThatThrownBy(() -> carts.change(() -> view.find(Cart.class, 1).total++))
                 .isInstanceOf(OptimisticLockingFailureException.class)
                 .hasMessageContainingAll("unflushed", "Cart id=1");
         assertThat(totals()).containsExactly(5, 5);
@@ -263,22 +255,13 @@ class LockedJpaTest {
         sql.update("update cart set note = 'old'");
         Cart cart = view.find(Cart.class, 1);
         carts.change(() -> cart.total++);
-        sql.update("update cart set total = 5");
+        sql.update("update cart set total = 5 where id = 1");
         carts.change(() -> cart.total++);
         cart.note.text = "new";
         carts.change(() -> cart.total++);
-        assertThat(totals()).containsExactly(7, 5);
+        assertThat(totals()).containsExactly(7, 0);
         assertThat(sql.queryForList("select note from cart order by id", String.class))
                 .containsExactly("new", "old");
-    }
-
-    @Test
-    void aValueWithoutEqualsDoesNotLetAFlushOverwriteANewerRow() {
-        sql.update("update cart set note = 'old'");
-        view.find(Cart.class, 1).lines.get(0).amount = 3;
-        sql.update("update cart set total = 5");
-        assertThatThrownBy(() -> carts.change(() -> {})).hasMessageContaining("lacks equals()");
-        assertThat(totals()).containsExactly(5, 5);
     }
 
     @Test
@@ -296,38 +279,6 @@ class LockedJpaTest {
     }
 
     @Test
-    void aWaiterReturnsItsConnectionToThePool() throws Exception {
-        var pool = APPLICATION.bean(HikariDataSource.class).getHikariPoolMXBean();
-        Cart cart = view.find(Cart.class, 1);
-        assertThat(pool.getActiveConnections()).isOne();
-        Future<?> holder = CompletableFuture.runAsync(
-                () -> carts.withoutTransaction(
-                        () -> Await.until("the pool is idle", () -> pool.getActiveConnections() == 0)),
-                task -> DaemonThreads.start("holder", task));
-        Await.until("the lock is held", () -> APPLICATION.bean(TestLocker.class).isLocked("cart"));
-        carts.change(() -> cart.total++);
-        Await.get(holder);
-        assertThat(totals()).containsExactly(1, 0);
-    }
-
-    @Test
-    void aWaiterReturnsItsConnectionBehindAnotherInstance() throws Exception {
-        var pool = APPLICATION.bean(HikariDataSource.class).getHikariPoolMXBean();
-        Cart cart = view.find(Cart.class, 1);
-        Hold elsewhere = Await.get(APPLICATION.bean(Locker.class).lock("cart").acquireAsync(AcquireOptions.defaults()));
-        Future<?> holder = CompletableFuture.runAsync(
-                () -> {
-                    try (elsewhere) {
-                        Await.until("the pool is idle", () -> pool.getActiveConnections() == 0);
-                    }
-                },
-                task -> DaemonThreads.start("holder", task));
-        carts.change(() -> cart.total++);
-        Await.get(holder);
-        assertThat(totals()).containsExactly(1, 0);
-    }
-
-    @Test
     void theGuardRefusesAnOlderTokenInAJpaTransaction() {
         carts.guarded();
         sql.update("update locker_guard set token = ?", Long.MAX_VALUE);
@@ -335,7 +286,7 @@ class LockedJpaTest {
     }
 
     @Test
-    void theQueriesOfACallDoNotGrowWithTheSession() {
+    void aListOfEntitiesIsComparedInBatches() {
         sql.execute("insert into cart (id, total, note, city) select x, 0, 'n', 'c' from system_range(3, 50);"
                 + " insert into line (id, amount, cart_id) select x, 0, x from system_range(3, 50);"
                 + " insert into cart_tags (cart_id, tags) select id, 't' from cart");

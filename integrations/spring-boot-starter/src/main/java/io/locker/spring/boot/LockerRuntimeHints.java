@@ -38,6 +38,11 @@ final class LockerRuntimeHints implements RuntimeHintsRegistrar {
                         type -> type.withField("configuration"));
         hints.reflection()
                 .registerTypeIfPresent(
+                        loader,
+                        "org.springframework.orm.jpa.EntityManagerHolder",
+                        type -> type.withField("entityManager"));
+        hints.reflection()
+                .registerTypeIfPresent(
                         loader, "com.zaxxer.hikari.HikariDataSource", MemberCategory.INVOKE_PUBLIC_METHODS);
     }
 }

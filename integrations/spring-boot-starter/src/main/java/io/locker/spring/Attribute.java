@@ -1,0 +1,141 @@
+package io.locker.spring;
+
+import java.sql.Blob;
+import java.sql.Clob;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.hibernate.HibernateException;
+import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.metamodel.mapping.ModelPart;
+import org.hibernate.metamodel.mapping.ModelPartContainer;
+import org.hibernate.metamodel.mapping.SelectableMapping;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.BasicType;
+import org.hibernate.type.ComponentType;
+import org.hibernate.type.Type;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A basic value, a reference or a collection within an entity or a collection element. Embeddables are split into their
+ * attributes.
+ *
+ * @param path the attribute in a query, which calls the entity {@code e} and the element {@code c}
+ * @param property the index of the entity's property that contains the attribute
+ * @param getter extracts the attribute from the value of that property, or from the element
+ * @param written whether the row is known to contain what Hibernate last wrote to the attribute
+ */
+record Attribute(
+        String path,
+        int property,
+        Type type,
+        @Nullable ModelPart mapping,
+        UnaryOperator<@Nullable Object> getter,
+        boolean written) {
+
+    /** Returns the attributes of an entity, without those that Hibernate adds for its own use. */
+    static List<Attribute> of(EntityPersister persister, SessionImplementor session) {
+        List<Attribute> all = new ArrayList<>();
+        String[] names = persister.getPropertyNames();
+        for (int at = 0; at < names.length; at++) {
+            if (!names[at].matches("_(identifierMapper|.*Backref)")) {
+                ModelPart mapping = persister.findSubPart(names[at], null);
+                boolean written = persister.getPropertyInsertability()[at]
+                        && (persister.getPropertyUpdateability()[at] || !persister.isMutable());
+                new Attribute("e." + names[at], at, persister.getPropertyTypes()[at], mapping, value -> value, written)
+                        .addTo(all, session);
+            }
+        }
+        return all;
+    }
+
+    /** Returns the attributes of a collection's elements or keys. */
+    static List<Attribute> of(String path, Type type, @Nullable ModelPart mapping, SessionImplementor session) {
+        List<Attribute> all = new ArrayList<>();
+        new Attribute(path, 0, type, mapping, value -> value, true).addTo(all, session);
+        return all;
+    }
+
+    private void addTo(List<Attribute> all, SessionImplementor session) {
+        if (type instanceof ComponentType embedded) {
+            IntStream.range(0, embedded.getSubtypes().length)
+                    .forEach(at -> part(embedded, at, session).addTo(all, session));
+        } else if (!type.isAnyType()
+                && !Blob.class.isAssignableFrom(type.getReturnedClass())
+                && !Clob.class.isAssignableFrom(type.getReturnedClass())) {
+            all.add(this);
+        }
+    }
+
+    private Attribute part(ComponentType embedded, int at, SessionImplementor session) {
+        String name = embedded.getPropertyNames()[at];
+        ModelPart part = mapping instanceof ModelPartContainer parts ? parts.findSubPart(name, null) : null;
+        boolean computed = part instanceof SelectableMapping column && (column.isFormula() || !column.isInsertable());
+        UnaryOperator<@Nullable Object> partGetter = root -> {
+            Object whole = getter.apply(root);
+            return whole == null || isUnfetched(whole) ? whole : embedded.getPropertyValue(whole, at, session);
+        };
+        return new Attribute(
+                path + "." + name, property, embedded.getSubtypes()[at], part, partGetter, written && !computed);
+    }
+
+    static boolean isUnfetched(@Nullable Object value) {
+        return LazyPropertyInitializer.UNFETCHED_PROPERTY.equals(value);
+    }
+
+    /** Returns the attribute's value among the properties of an entity. */
+    @Nullable
+    Object in(Object[] properties) {
+        return getter.apply(properties[property]);
+    }
+
+    /** Returns a value in the form in which a query selects it: a reference becomes an id, if its target has one. */
+    @Nullable
+    Object comparable(@Nullable Object value, SessionImplementor session) {
+        if (value == null || isUnfetched(value) || !type.isEntityType()) {
+            return value;
+        }
+        Object id = session.getContextEntityIdentifier(value);
+        return id != null
+                ? id
+                : Objects.requireNonNullElse(
+                        session.getFactory().getPersistenceUnitUtil().getIdentifier(value), value);
+    }
+
+    /** Returns a comparable value that later changes of the entity do not affect. */
+    @Nullable
+    Object copy(@Nullable Object value, SessionImplementor session) {
+        return value == null || isUnfetched(value) || type.isEntityType()
+                ? value
+                : type.deepCopy(value, session.getFactory());
+    }
+
+    /** Returns whether two comparable values are stored alike. Their class need not have an equals method. */
+    boolean isSame(@Nullable Object one, @Nullable Object other, SessionImplementor session) {
+        if (Objects.deepEquals(one, other) || isUnfetched(one) || isUnfetched(other)) {
+            return true;
+        }
+        if (one == null || other == null || type.isEntityType()) {
+            return false;
+        }
+        if (type.isEqual(one, other)) {
+            return true;
+        }
+        if (type instanceof BasicType<?> basic && basic.getValueConverter() != null) {
+            return Objects.deepEquals(basic.convertToRelationalValue(one), basic.convertToRelationalValue(other));
+        }
+        return type.isMutable() && isDisassembledAlike(one, other, session);
+    }
+
+    private boolean isDisassembledAlike(Object one, Object other, SessionImplementor session) {
+        try {
+            Object stored = type.disassemble(one, session, null);
+            return stored != null && Objects.deepEquals(stored, type.disassemble(other, session, null));
+        } catch (ClassCastException | UnsupportedOperationException | HibernateException hasNoStoredForm) {
+            return false;
+        }
+    }
+}
