@@ -399,6 +399,17 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
+     * Ends the sessions of an idle client, and {@linkplain StoreBackend#suspend suspends} its store. An idle client
+     * also does this by itself after a few minutes. The client remains usable, and its next call connects again. Holds
+     * and waiters are not affected. Blocks for up to half a second, and for one request per session.
+     *
+     * @return false if the client still holds, awaits or reads a lock, or if its backend is a log or a service
+     */
+    public boolean suspend() {
+        return client.suspend();
+    }
+
+    /**
      * Releases all locks, ends the session and closes the backend. Unreleased holds are lost with
      * {@link Loss.Reason#CLOSED}, and waiting callers get a {@link BackendUnavailableException}. Each of the three
      * steps gives up when the backend has made no progress for one request timeout. A lock with a minimum hold time

@@ -448,6 +448,11 @@ public final class LockClient implements AutoCloseable {
         }
     }
 
+    /** Ends idle sessions, and returns whether the client has closed its connections to a store. */
+    public boolean suspend() {
+        return isClosed() || (usesStore && ClientSuspension.suspend(sessions, router));
+    }
+
     @Override
     public void close() {
         if (!context.markClosed()) {

@@ -44,20 +44,27 @@ final class IdleStoreSuspender {
             timer = client.time()
                     .at(
                             client.time().nanos() + CHECK_INTERVAL,
-                            () -> client.threads().request(this::check));
+                            () -> client.threads().request(this::suspendIfIdle));
         }
     }
 
-    private void check() {
+    /** Suspends the store if it has no session and was not used since the last check, and returns whether it did. */
+    boolean suspendIfIdle() {
         mutex.lock();
         try {
-            timer = null;
+            if (timer != null) {
+                timer.cancel();
+                timer = null;
+            }
             if (used || hasSessions.getAsBoolean()) {
                 used = false;
                 scheduleCheck();
-            } else if (!client.isClosed()) {
+                return false;
+            }
+            if (!client.isClosed()) {
                 store.suspend();
             }
+            return true;
         } finally {
             mutex.unlock();
         }

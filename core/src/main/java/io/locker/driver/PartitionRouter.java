@@ -56,6 +56,11 @@ public final class PartitionRouter {
         return recoversFromOutages;
     }
 
+    /** Suspends a store that has no session and was not used since the last check, and returns whether it did. */
+    public boolean suspendIfIdle() {
+        return adapters.get(0) instanceof StoreAdapter store && store.suspendIfIdle();
+    }
+
     /**
      * Returns whether one claim can acquire all these locks atomically, which requires them to be in one lock table.
      */

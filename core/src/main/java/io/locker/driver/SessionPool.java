@@ -128,7 +128,8 @@ public final class SessionPool {
         }
     }
 
-    private void closeIdleSessions() {
+    /** Closes the sessions that have no claim, and were not used since the last check. */
+    public void closeIdleSessions() {
         List<SessionDriver> candidates = sessions().stream()
                 .filter(session -> closesWhenIdle(session) && !session.isOver())
                 .toList();
@@ -138,7 +139,10 @@ public final class SessionPool {
         try {
             idle.removeAll(used);
             byUse.values().removeAll(idle);
-            idleCheck = null;
+            if (idleCheck != null) {
+                idleCheck.cancel();
+                idleCheck = null;
+            }
             if (!used.isEmpty() || idle.size() < candidates.size()) {
                 scheduleIdleCheck();
             }

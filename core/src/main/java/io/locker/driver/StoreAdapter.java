@@ -136,6 +136,10 @@ final class StoreAdapter implements BackendAdapter {
         return true;
     }
 
+    boolean suspendIfIdle() {
+        return suspender.suspendIfIdle();
+    }
+
     StoreLockSettings lockSettings() {
         return lockSettings;
     }

@@ -72,6 +72,20 @@ final class IdleClientTest {
     }
 
     @Test
+    void suspendsOnRequestUnlessItHoldsALock() throws Exception {
+        try (Hold hold = locker.lock("a").acquire()) {
+            assertThat(locker.suspend()).isFalse();
+            assertThat(hold.isValid()).isTrue();
+            assertThat(store.calls("close") + store.calls("suspend")).isZero();
+        }
+
+        assertThat(locker.suspend()).isTrue();
+        assertThat(store.calls("close")).isOne();
+        assertThat(store.calls("suspend")).isOne();
+        assertThat(locker.lock("a").tryAcquire()).isPresent();
+    }
+
+    @Test
     void staysActiveWhileItHoldsALock() throws Exception {
         try (Hold hold = locker.lock("a").acquire()) {
             advance(30, STEP);

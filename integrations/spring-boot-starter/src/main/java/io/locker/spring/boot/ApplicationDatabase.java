@@ -15,6 +15,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.NamedBeanHolder;
 import org.springframework.boot.convert.DurationStyle;
@@ -40,7 +43,7 @@ final class ApplicationDatabase {
                     "locker.options.connections must be between 1 and 100. found=" + connections);
         }
         PostgresOptions options = options(Objects.requireNonNullElse(properties.namespace(), "locker"), given);
-        NamedBeanHolder<DataSource> pool = beans.resolveNamedBean(DataSource.class);
+        NamedBeanHolder<DataSource> pool = choose(beans, properties.dataSource());
         // The client may need the data source to release its locks.
         beans.registerDependentBean(pool.getBeanName(), LockerFactory.BEAN_NAME);
         DataSource source =
@@ -53,6 +56,24 @@ final class ApplicationDatabase {
         return () -> known.orElseGet(() -> isMysqlOrFail(source))
                 ? mysqlOptions(options, limit).open(source, requestTimeout)
                 : options.open(source, requestTimeout, limit);
+    }
+
+    private static NamedBeanHolder<DataSource> choose(ConfigurableListableBeanFactory beans, @Nullable String name) {
+        if (name == null || name.isBlank()) {
+            try {
+                return beans.resolveNamedBean(DataSource.class);
+            } catch (NoUniqueBeanDefinitionException e) {
+                // Without a cause, because Boot would replace the message with its advice on @Primary.
+                throw new IllegalStateException(
+                        "The application has several DataSource beans; set locker.data-source to the name of one."
+                                + " known=" + e.getBeanNamesFound());
+            }
+        }
+        if (!beans.containsBean(name) || !(beans.getBean(name) instanceof DataSource source)) {
+            throw new IllegalStateException("locker.data-source must name a DataSource bean. found=" + name + " known="
+                    + List.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, DataSource.class)));
+        }
+        return new NamedBeanHolder<>(name, source);
     }
 
     private static MysqlOptions mysqlOptions(PostgresOptions given, int connections) {

@@ -5,9 +5,11 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.redis.RedisOptions;
 import io.locker.spi.StoreBackend;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
@@ -23,7 +25,14 @@ final class ApplicationRedis {
     static Supplier<StoreBackend> opener(
             ListableBeanFactory beans, LockerProperties properties, Duration requestTimeout) {
         // Until a bean exists, Spring knows only the type that its method declares.
-        var unused = beans.getBeansOfType(RedisConnectionFactory.class);
+        Collection<RedisConnectionFactory> factories =
+                beans.getBeansOfType(RedisConnectionFactory.class).values();
+        if (BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, LettuceConnectionFactory.class).length == 0) {
+            throw RedisRequirements.noLettuceFactory(" found="
+                    + factories.stream()
+                            .map(each -> each.getClass().getSimpleName())
+                            .toList());
+        }
         LettuceConnectionFactory factory = beans.getBean(LettuceConnectionFactory.class);
         StringBuilder address = new StringBuilder(
                 RedisAddressResolver.of(factory, Objects.requireNonNullElse(properties.namespace(), "locker")));

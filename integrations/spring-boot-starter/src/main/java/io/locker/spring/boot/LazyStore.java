@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -21,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 
-/** A store that was down when the application started. Each request tries to open it, until one succeeds. */
+/**
+ * A store that is not always open: it may have been down when the application started, and it is closed while it is
+ * idle in a stopped context. Each request then tries to open it, until one succeeds.
+ */
 final class LazyStore {
     private static final Logger LOG = System.getLogger(LazyStore.class.getName());
 
@@ -36,18 +40,38 @@ final class LazyStore {
 
     private final Supplier<StoreBackend> opener;
     private final LockerOptions options;
+    private final BooleanSupplier contextStopped;
+    private final Capabilities capabilities;
+    private final boolean hasGlobalRevisions;
     private final StoreSessions sessions = proxy(StoreSessions.class, call -> forward(store().sessions(), call));
     private CompletableFuture<StoreBackend> attempt;
     private boolean closed;
 
-    private LazyStore(Supplier<StoreBackend> opener, LockerOptions options, RuntimeException firstFailure) {
+    private LazyStore(
+            @Nullable StoreBackend first,
+            Supplier<StoreBackend> opener,
+            LockerOptions options,
+            BooleanSupplier contextStopped) {
         this.opener = opener;
         this.options = options;
-        attempt = CompletableFuture.failedFuture(firstFailure);
+        this.contextStopped = contextStopped;
+        capabilities = first == null ? ASSUMED : first.capabilities();
+        // PostgreSQL and Redis have global revisions.
+        hasGlobalRevisions = first == null ? !ApplicationDatabase.HAS_MYSQL_DRIVER : first.hasGlobalRevisions();
+        attempt = first == null ? notOpen() : CompletableFuture.completedFuture(first);
     }
 
-    /** Opens the store now if possible. A failure that will not pass, such as a wrong password, is thrown. */
-    static StoreBackend open(Supplier<StoreBackend> opener, LockerOptions options) {
+    /** Wraps a store that is open, or that is down if {@code first} is null. */
+    static StoreBackend of(
+            @Nullable StoreBackend first,
+            Supplier<StoreBackend> opener,
+            LockerOptions options,
+            BooleanSupplier contextStopped) {
+        return proxy(StoreBackend.class, new LazyStore(first, opener, options, contextStopped)::invoke);
+    }
+
+    /** Opens a store, or returns null if it is down. A lasting failure, such as a wrong password, is thrown. */
+    static @Nullable StoreBackend openUnlessDown(Supplier<StoreBackend> opener) {
         try {
             return opener.get();
         } catch (BackendUnavailableException e) {
@@ -58,8 +82,12 @@ final class LazyStore {
                     Level.WARNING,
                     "Locker is starting without its backend; lock requests fail until the backend is reachable. why="
                             + e.getMessage());
-            return proxy(StoreBackend.class, new LazyStore(opener, options, e)::invoke);
+            return null;
         }
+    }
+
+    private static CompletableFuture<StoreBackend> notOpen() {
+        return CompletableFuture.failedFuture(new IllegalStateException("The backend is not open."));
     }
 
     /** A proxy also forwards the default methods, which the real store overrides. */
@@ -69,8 +97,8 @@ final class LazyStore {
 
     private @Nullable Object invoke(MethodInvocation call) throws Throwable {
         return switch (call.getMethod().getName()) {
-            case "capabilities" -> ASSUMED;
-            case "hasGlobalRevisions" -> !ApplicationDatabase.HAS_MYSQL_DRIVER; // PostgreSQL and Redis have them
+            case "capabilities" -> capabilities;
+            case "hasGlobalRevisions" -> hasGlobalRevisions;
             case "recoversFromOutages" -> true;
             case "sessions" -> sessions;
             case "toString" -> toString();
@@ -78,8 +106,31 @@ final class LazyStore {
                 CompletableFuture<?> unused = markClosed().thenAccept(StoreBackend::close);
                 yield null;
             }
+            case "suspend" -> {
+                suspend();
+                yield null;
+            }
             default -> forward(store(), call);
         };
+    }
+
+    /** Not every store closes all its connections when it is suspended, so a stopped context closes the store. */
+    private void suspend() {
+        boolean close = contextStopped.getAsBoolean();
+        CompletableFuture<StoreBackend> last = lastAttempt(close);
+        if (close) {
+            CompletableFuture<?> unused = last.thenAccept(StoreBackend::close);
+        } else if (last.isDone() && !last.isCompletedExceptionally()) {
+            last.join().suspend();
+        }
+    }
+
+    private synchronized CompletableFuture<StoreBackend> lastAttempt(boolean forget) {
+        CompletableFuture<StoreBackend> last = attempt;
+        if (forget) {
+            attempt = notOpen();
+        }
+        return last;
     }
 
     private static @Nullable Object forward(Object target, MethodInvocation call) throws Throwable {

@@ -18,6 +18,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -43,15 +44,22 @@ public final class LockerAutoConfiguration {
     @Conditional(AfterMigrations.class)
     @DependsOnDatabaseInitialization
     Locker lockerAfterMigrations(
-            LockerProperties properties, Environment environment, ConfigurableListableBeanFactory beans) {
-        return locker(properties, environment, beans);
+            LockerProperties properties, ConfigurableApplicationContext context, LockerLifecycle lifecycle) {
+        return locker(properties, context, lifecycle);
     }
 
     @Bean(LockerFactory.BEAN_NAME)
     @ConditionalOnMissingBean
-    Locker locker(LockerProperties properties, Environment environment, ConfigurableListableBeanFactory beans) {
-        LockerOptions options = properties.clientOptions(environment.getProperty("spring.application.name"));
-        return new LockerFactory(properties, options, beans).open();
+    Locker locker(LockerProperties properties, ConfigurableApplicationContext context, LockerLifecycle lifecycle) {
+        LockerOptions options =
+                properties.clientOptions(context.getEnvironment().getProperty("spring.application.name"));
+        return new LockerFactory(properties, options, context.getBeanFactory(), lifecycle::isStopped).open();
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static LockerLifecycle lockerLifecycle(ConfigurableApplicationContext context) {
+        return new LockerLifecycle(context);
     }
 
     /** Other backends do not wait, so that the migration itself can run under a lock. */

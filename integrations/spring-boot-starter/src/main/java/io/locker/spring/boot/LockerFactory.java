@@ -14,16 +14,28 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.StringUtils;
 
 /** Opens the client where the properties say. It never guesses: a new dependency must not move the locks. */
-record LockerFactory(LockerProperties properties, LockerOptions options, ConfigurableListableBeanFactory beans) {
+record LockerFactory(
+        LockerProperties properties,
+        LockerOptions options,
+        ConfigurableListableBeanFactory beans,
+        BooleanSupplier contextStopped) {
     static final String BEAN_NAME = "locker";
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final Logger LOG = System.getLogger(LockerFactory.class.getName());
+
+    /** The providers of stores that keep their data when they are closed. */
+    private static final Pattern REOPENABLE = Pattern.compile("io\\.locker\\.(jdbc|redis|zookeeper|etcd|nis)\\..*");
 
     Locker open() {
         String at = Objects.requireNonNullElse(properties.at(), "");
@@ -36,6 +48,20 @@ record LockerFactory(LockerProperties properties, LockerOptions options, Configu
             }
             return Locker.open(at, options);
         }
+        checkProperties(at, use);
+        if (use == LockerProperties.Connection.REDIS || (use == null && isRedis(at))) {
+            RedisRequirements.check(beans, use != null);
+        }
+        try {
+            return use == null ? openAt(at) : openStore(storeOn(use));
+        } catch (NoClassDefFoundError missing) {
+            throw driverMissing(missing);
+        } catch (RuntimeException e) {
+            throw e.getCause() instanceof NoClassDefFoundError missing ? driverMissing(missing) : e;
+        }
+    }
+
+    private void checkProperties(String at, LockerProperties.@Nullable Connection use) {
         if (at.isBlank() == (use == null)) {
             throw new IllegalStateException("Set either locker.at to an address such as redis://localhost,"
                     + " or locker.use to data-source or redis.");
@@ -47,21 +73,42 @@ record LockerFactory(LockerProperties properties, LockerOptions options, Configu
         if (use == null && !properties.options().isEmpty()) {
             throw new IllegalStateException("locker.options requires locker.use; an address has its own parameters.");
         }
-        try {
-            if (use == null && properties.failFast()) {
-                return retrying(() -> Locker.open(at, options), properties.startupTimeout(), options.time());
-            }
-            Supplier<StoreBackend> store = use == null ? storeAt(at) : storeOn(use);
-            return Locker.using(
-                    properties.failFast()
-                            ? retrying(store, properties.startupTimeout(), options.time())
-                            : LazyStore.open(store, options),
-                    options);
-        } catch (NoClassDefFoundError missing) {
-            throw driverMissing(missing);
-        } catch (RuntimeException e) {
-            throw e.getCause() instanceof NoClassDefFoundError missing ? driverMissing(missing) : e;
+        if (use != LockerProperties.Connection.DATA_SOURCE && StringUtils.hasText(properties.dataSource())) {
+            throw new IllegalStateException("locker.data-source requires locker.use=data-source.");
         }
+    }
+
+    private static boolean isRedis(String address) {
+        return new RedisBackendProvider()
+                .schemes()
+                .contains(BackendUri.parse(address).scheme());
+    }
+
+    private Locker openAt(String address) {
+        BackendUri uri = BackendUri.parse(address);
+        if (!properties.failFast()) {
+            return openStore(opener(lazyProviderOf(uri), uri));
+        }
+        Supplier<Locker> plain =
+                () -> retrying(() -> Locker.open(address, options), properties.startupTimeout(), options.time());
+        try {
+            return ServiceLoader.load(BackendProvider.class, Locker.class.getClassLoader()).stream()
+                    .filter(each -> REOPENABLE.matcher(each.type().getName()).matches())
+                    .map(ServiceLoader.Provider::get)
+                    .filter(each -> each.schemes().contains(uri.scheme()))
+                    .findFirst()
+                    .map(provider -> openStore(opener(provider, uri)))
+                    .orElseGet(plain);
+        } catch (IncompatibleClassChangeError unsupportedLibrary) {
+            return plain.get(); // fails in the same way, and explains the failure
+        }
+    }
+
+    private Locker openStore(Supplier<StoreBackend> opener) {
+        StoreBackend first = properties.failFast()
+                ? retrying(opener, properties.startupTimeout(), options.time())
+                : LazyStore.openUnlessDown(opener);
+        return Locker.using(LazyStore.of(first, opener, options, contextStopped), options);
     }
 
     /** The backend may be starting too, and the first request of a JVM that has little processor time is slow. */
@@ -82,22 +129,27 @@ record LockerFactory(LockerProperties properties, LockerOptions options, Configu
     }
 
     private static IllegalStateException driverMissing(NoClassDefFoundError missing) {
+        String name = String.valueOf(missing.getMessage());
+        String artifact = name.startsWith("org/postgresql/")
+                ? "org.postgresql:postgresql"
+                : name.startsWith("org/sqlite/") ? "org.xerial:sqlite-jdbc" : "";
         return new IllegalStateException(
-                "The backend's driver is missing; add spring-boot-starter-data-redis, org.postgresql:postgresql"
-                        + " or org.xerial:sqlite-jdbc. missing=" + missing.getMessage(),
+                "A library that the backend needs is missing; add it to the application. missing=" + name
+                        + (artifact.isEmpty() ? "" : " artifact=" + artifact),
                 missing);
     }
 
-    private Supplier<StoreBackend> storeAt(String address) {
-        BackendUri uri = BackendUri.parse(address);
-        BackendProvider provider = Stream.of(
-                        new PostgresBackendProvider(), new MysqlBackendProvider(), new RedisBackendProvider())
+    private static BackendProvider lazyProviderOf(BackendUri uri) {
+        return Stream.of(new PostgresBackendProvider(), new MysqlBackendProvider(), new RedisBackendProvider())
                 .filter(each -> each.schemes().contains(uri.scheme()))
                 .findAny()
                 .orElseThrow(() -> new IllegalStateException(
                         "locker.fail-fast=false requires PostgreSQL, MySQL or Redis; increase locker.startup-timeout"
                                 + " instead. scheme="
                                 + uri.scheme()));
+    }
+
+    private Supplier<StoreBackend> opener(BackendProvider provider, BackendUri uri) {
         return () -> (StoreBackend)
                 provider.open(new BackendProvider.OpenRequest(uri, options.requestTimeout(), options.time()));
     }

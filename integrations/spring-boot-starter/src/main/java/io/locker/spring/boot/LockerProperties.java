@@ -17,6 +17,7 @@ record LockerProperties(
         @DefaultValue("true") boolean enabled,
         @Nullable String at,
         @Nullable Connection use,
+        @Nullable String dataSource,
         @Nullable String namespace,
         @DefaultValue Map<String, String> options,
         @Nullable Duration lease,

@@ -211,7 +211,10 @@ class LockerAutoConfigurationTest {
     @Test
     void theMetadataDescribesEachProperty() throws Exception {
         Path metadata = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
-        assertThat(new ObjectMapper().readTree(metadata.toFile()).findValuesAsText("name"))
+        assertThat(new ObjectMapper()
+                        .readTree(metadata.toFile())
+                        .path("properties")
+                        .findValuesAsText("name"))
                 .filteredOn(name -> name.startsWith("locker."))
                 .isEqualTo(Arrays.stream(LockerProperties.class.getRecordComponents())
                         .map(property -> "locker." + DataObjectPropertyName.toDashedForm(property.getName()))

@@ -1,0 +1,32 @@
+package io.locker.client;
+
+import io.locker.driver.PartitionRouter;
+import io.locker.driver.SessionPool;
+import io.locker.spi.TimeSource;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Suspends a client on request, by running its idle checks in quick succession. A session or a store counts as idle
+ * only if it was unused between two checks, so a call that has just begun is not disturbed.
+ */
+final class ClientSuspension {
+    private static final long CHECK_INTERVAL = 50_000_000L;
+
+    /** An idle client needs three checks. The others let it return its kept locks first. */
+    private static final int CHECKS = 10;
+
+    private ClientSuspension() {}
+
+    /** Returns whether the store was suspended. It pauses in real time, because a test clock may never advance. */
+    static boolean suspend(SessionPool sessions, PartitionRouter router) {
+        TimeSource time = TimeSource.system();
+        for (int check = 0; check < CHECKS; check++) {
+            sessions.closeIdleSessions();
+            if (router.suspendIfIdle()) {
+                return true;
+            }
+            boolean unused = time.await(time.nanos() + CHECK_INTERVAL, new CompletableFuture<>());
+        }
+        return false;
+    }
+}
