@@ -17,9 +17,23 @@
     <module.name>io.locker.core</module.name>
     <!-- Nothing here decides which tests may run a second time. -->
     <test.secondRuns>0</test.secondRuns>
+    <kotlin-annotation.version>2.2.21</kotlin-annotation.version>
   </properties>
 
   <dependencies>
+    <!-- For one annotation on DistributedLock.run, which only Kotlin's compiler reads. -->
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib</artifactId>
+      <version>${kotlin-annotation.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -50,6 +64,15 @@
           </compilerArgs>
         </configuration>
         <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- Kotlin's library stays on the class path, so that the module does not require it. -->
+                <arg>--add-reads=io.locker.core=ALL-UNNAMED</arg>
+              </compilerArgs>
+            </configuration>
+          </execution>
           <execution>
             <!-- The tests also run on the class path. -->
             <id>default-testCompile</id>
@@ -96,6 +119,7 @@
             <configuration>
               <!-- The plugin would also document the packages of qualified exports. -->
               <excludePackageNames>*.driver,*.election,*.internal,*.memory,*.merging,*.protocol,*.replica,*.statemachine,*.tableclient</excludePackageNames>
+              <additionalOptions>--add-reads io.locker.core=ALL-UNNAMED</additionalOptions>
             </configuration>
           </plugin>
         </plugins>

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
+import kotlin.internal.LowPriorityInOverloadResolution;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -273,6 +274,9 @@ public interface DistributedLock {
      * Runs an action while holding the lock, with the default options. Unlike {@code call}, this method does not
      * declare {@code Exception} unless the body does.
      *
+     * <p>In Kotlin, <code>lock.run { }</code> is the scope function, which takes no lock. A type argument selects this
+     * method: <code>lock.run&lt;Exception&gt; { hold -&gt; }</code>.
+     *
      * @param body the work, which runs on the calling thread
      * @param <X> the checked exception of the body, if any
      * @throws X if the body throws it; the lock is released
@@ -280,6 +284,7 @@ public interface DistributedLock {
      * @throws LockLostException if the hold was lost before the body ended
      * @throws LockException if {@link #acquire(AcquireOptions)} fails; the body has not run
      */
+    @LowPriorityInOverloadResolution
     default <X extends Exception> void run(LockedAction<X> body) throws X, InterruptedException {
         run(AcquireOptions.defaults(), body);
     }
