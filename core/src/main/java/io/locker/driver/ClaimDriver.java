@@ -2,9 +2,11 @@ package io.locker.driver;
 
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
+import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.Claim;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,14 @@ public interface ClaimDriver {
     /** Returns the last failure of a request since the given time, to explain a timeout; null if there was none. */
     @Nullable
     LockException failureSince(long time);
+
+    /**
+     * Returns the future for which the caller of a release waits: the end of the claim. If the backend does not recover
+     * from outages, the future also completes when the next request fails.
+     */
+    default CompletableFuture<ClaimUpdate> endOrOutage(ClaimHandle handle) {
+        return handle.end();
+    }
 
     /** Sends the pending requests on another thread. */
     void driveLater();

@@ -17,19 +17,16 @@ import java.util.function.Function;
 public final class PartitionRouter {
     private final Backend backend;
     private final List<? extends BackendAdapter> adapters;
-    private final boolean recoversFromOutages;
 
     /** Creates a router for a store. No I/O. */
     public PartitionRouter(ClientContext client, StoreBackend store) {
         backend = store;
-        recoversFromOutages = store.recoversFromOutages();
         adapters = List.of(new StoreAdapter(client, store));
     }
 
     /** Creates a router for a log. No I/O. */
     public PartitionRouter(ClientContext client, PartitionedLog log) {
         backend = log;
-        recoversFromOutages = true;
         adapters = log.partitions().stream()
                 .map(partition -> new LogAdapter(client, partition, ParticipantSettings.of(SessionPool.newId())))
                 .toList();
@@ -38,7 +35,6 @@ public final class PartitionRouter {
     /** Creates a router for a service. No I/O. */
     public PartitionRouter(ClientContext client, ServiceConnector service) {
         backend = service;
-        recoversFromOutages = true;
         adapters = List.of(new ServiceAdapter(client, service, ParticipantSettings.of(SessionPool.newId())));
     }
 
@@ -53,7 +49,7 @@ public final class PartitionRouter {
 
     /** Returns whether an outage of the backend can end by itself. */
     public boolean recoversFromOutages() {
-        return recoversFromOutages;
+        return !(adapters.get(0) instanceof StoreAdapter store) || store.recoversFromOutages();
     }
 
     /** Suspends a store that has no session and was not used since the last check, and returns whether it did. */

@@ -59,6 +59,7 @@ final class StoreAdapter implements BackendAdapter {
 
     private final ClientContext client;
     private final StoreBackend store;
+    private final boolean recoversFromOutages;
     private final StoreLockSettings lockSettings;
     private final AtomicBoolean sweeping = new AtomicBoolean();
     private final DeadSessionCleanup sweep;
@@ -78,6 +79,7 @@ final class StoreAdapter implements BackendAdapter {
     StoreAdapter(ClientContext client, StoreBackend store) {
         this.client = client;
         this.store = store;
+        recoversFromOutages = store.recoversFromOutages();
         tokenFloor = new TokenFloor(store.hasGlobalRevisions());
         poller = new BatchPoller(client, store);
         closeProgressAt = client.time().nanos();
@@ -125,6 +127,10 @@ final class StoreAdapter implements BackendAdapter {
     @Override
     public boolean hasClaimsOf(SessionDriver session) {
         return drivers.values().stream().anyMatch(driver -> driver.hasClaimsOf(session));
+    }
+
+    boolean recoversFromOutages() {
+        return recoversFromOutages;
     }
 
     boolean hasSessions() {

@@ -55,6 +55,7 @@ final class StoreLockDriver implements ClaimDriver {
     private boolean awaitsIdleCheck;
 
     private @Nullable CompletableFuture<Boolean> answered;
+    private @Nullable CompletableFuture<LockException> nextFailure;
     private TimeSource.@Nullable Timer timer;
     private long timerAt;
     private long recordReadAt;
@@ -234,6 +235,21 @@ final class StoreLockDriver implements ClaimDriver {
         return RequestFailure.since(lastFailure, since);
     }
 
+    @Override
+    public CompletableFuture<ClaimUpdate> endOrOutage(ClaimHandle handle) {
+        if (adapter.recoversFromOutages()) {
+            return handle.end();
+        }
+        return mutex.with(() -> {
+            if (nextFailure == null) {
+                nextFailure = new CompletableFuture<>();
+            }
+            CompletableFuture<ClaimUpdate> failed =
+                    nextFailure.thenApply(why -> new ClaimUpdate.Failed(handle.id(), why));
+            return handle.end().applyToEither(failed, Function.identity());
+        });
+    }
+
     private boolean hasWork() {
         return mutex.with(() -> {
             if (requestInFlight || dropped) {
@@ -307,6 +323,10 @@ final class StoreLockDriver implements ClaimDriver {
             }
             if (response instanceof BackendResponse.Failed failed) {
                 lastFailure = new RequestFailure(failed.why(), time.nanos());
+                if (nextFailure != null) {
+                    nextFailure.complete(failed.why());
+                    nextFailure = null;
+                }
             }
             lockClient.answer(response, time.nanos());
             if (response instanceof BackendResponse.CurrentRecord || response instanceof BackendResponse.Written) {

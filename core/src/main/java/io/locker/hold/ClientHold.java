@@ -362,16 +362,22 @@ public final class ClientHold implements HoldListener {
 
     Release release() {
         endBy(unsent -> {});
-        return state.get() == State.LOST
-                ? Release.ALREADY_LOST
-                : released(ClaimWaits.awaitUpdate(client.deadline(), handle.end(), handle.driver()));
+        if (state.get() == State.LOST) {
+            return Release.ALREADY_LOST;
+        }
+        ClaimUpdate unused =
+                ClaimWaits.awaitUpdate(client.deadline(), handle.driver().endOrOutage(handle), handle.driver());
+        return releaseOutcome();
     }
 
     CompletableFuture<Release> releaseAsync() {
         endBy(client.threads()::requestOrRun);
         return state.get() == State.LOST
                 ? CompletableFuture.completedFuture(Release.ALREADY_LOST)
-                : client.threads().promise(ClaimWaits.within(client, handle.end()), this::released);
+                : client.threads()
+                        .promise(
+                                ClaimWaits.within(client, handle.driver().endOrOutage(handle)),
+                                unused -> releaseOutcome());
     }
 
     /** Ends the hold, and sends the release on the given executor. */
@@ -388,15 +394,16 @@ public final class ClientHold implements HoldListener {
         }
     }
 
-    /** Interprets the response to a release; null means that it timed out. */
-    private Release released(@Nullable ClaimUpdate update) {
-        if (update == null) {
+    /** Interprets the response to a release, once the caller has stopped waiting for it. */
+    private Release releaseOutcome() {
+        if (!handle.end().isDone()) {
             handle.holdEnded(this, null);
             throw new OutcomeUnknownException(
                     "The backend did not respond to the release in time; the client will retry in the background. "
                             + fields(),
                     ClaimWaits.recentFailure(client, handle.driver()));
         }
+        ClaimUpdate update = handle.end().join();
         if (update instanceof ClaimUpdate.Released released && released.found()) {
             handle.holdEnded(this, null);
             return Release.RELEASED;

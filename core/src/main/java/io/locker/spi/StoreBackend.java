@@ -113,7 +113,7 @@ public non-sealed interface StoreBackend extends Backend {
 
     /**
      * Returns whether an outage of this store can end by itself. If not, as with a store that a test has switched off,
-     * a wait without a time limit fails instead of retrying. The result never changes. No I/O.
+     * a release or a wait without a time limit ends at the first failure. The result never changes. No I/O.
      *
      * @return true unless overridden
      */

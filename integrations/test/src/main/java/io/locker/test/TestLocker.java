@@ -123,7 +123,8 @@ public final class TestLocker implements AutoCloseable {
 
     /**
      * Fails every lock request with a {@link BackendUnavailableException}. A call without a time limit throws it at
-     * once, and a call with a limit retries until that has elapsed. Heartbeats are not affected.
+     * once, and a call with a limit retries until that has elapsed. A release ends without its outcome, and takes
+     * effect after {@link #reset}. Heartbeats, and claims that are already queued, are not affected.
      */
     public void refuseRequests() {
         store.refuse(true);

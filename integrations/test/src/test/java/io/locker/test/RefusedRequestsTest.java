@@ -10,6 +10,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.MergeOptions;
+import io.locker.api.OutcomeUnknownException;
 import io.locker.api.Waiting;
 import io.locker.testkit.Await;
 import java.util.concurrent.CompletableFuture;
@@ -78,6 +79,21 @@ class RefusedRequestsTest {
         });
 
         assertThatThrownBy(() -> Await.get(made)).hasCauseInstanceOf(BackendUnavailableException.class);
+    }
+
+    @Test
+    void aReleaseEndsAtOnceAndTakesEffectAfterTheReset() throws Exception {
+        Hold closed = locks.locker().lock("closed").acquire();
+        Hold released = locks.locker().lock("released").acquire();
+        locks.refuseRequests();
+
+        Await.get(threads.submit(closed::close, true));
+        assertThatThrownBy(() -> Await.get(released.releaseAsync()))
+                .hasCauseInstanceOf(OutcomeUnknownException.class)
+                .hasRootCauseInstanceOf(BackendUnavailableException.class);
+
+        locks.reset();
+        Await.until("both locks are free", () -> !locks.isLocked("closed") && !locks.isLocked("released"));
     }
 
     @Test
