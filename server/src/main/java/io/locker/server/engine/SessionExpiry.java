@@ -42,16 +42,16 @@ final class SessionExpiry {
                 silent.add(expire.session());
             }
         }
-        List<Command> verdicts = new ArrayList<>();
-        while (!silent.isEmpty() && verdicts.size() < MOST_AT_ONCE) {
+        List<Command> expiries = new ArrayList<>();
+        while (!silent.isEmpty() && expiries.size() < MOST_AT_ONCE) {
             String id = silent.remove();
             Optional<SessionView> session = table.session(id);
             if (session.isPresent() && watch.isSilent(session.get(), now) && !expiring.containsKey(id)) {
                 expiring.put(id, new ArrayList<>());
-                verdicts.add(new Command.ExpireSession(id, session.get().beat(), table.term()));
+                expiries.add(new Command.ExpireSession(id, session.get().beat(), table.term()));
             }
         }
-        return verdicts;
+        return expiries;
     }
 
     /** Defers a call if its session's expiry is in flight; returns whether it did. */

@@ -87,7 +87,7 @@ public final class DataSourceConnections implements ConnectionSource {
             abandoned.makeRoom(connection, () -> MAX_ABANDONED, deadline);
         }
 
-        /** To switch to autocommit would commit what the program has begun. */
+        /** Refuses an open transaction, because switching to autocommit would commit the program's work. */
         private void refuseOpenTransaction() throws SQLException {
             if (dialect.mayBeInTransaction(connection)) {
                 throw new SQLException(
@@ -117,7 +117,7 @@ public final class DataSourceConnections implements ConnectionSource {
                     abandon();
                 }
             } catch (SQLException e) {
-                // The answer of the request stands, and the pool finds out what is wrong with its connection.
+                // The request's result is unaffected, and the pool will detect the broken connection itself.
             }
         }
 

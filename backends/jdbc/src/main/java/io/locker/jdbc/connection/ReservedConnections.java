@@ -137,7 +137,7 @@ final class ReservedConnections implements ConnectionSource {
         LockSupport.unpark(exchanger);
     }
 
-    /** The place of one reserved connection. It is empty from a connection's failure until the next exchange. */
+    /** The slot for one reserved connection. It is empty from a connection's failure until the next exchange. */
     private final class Slot {
         private volatile @Nullable BorrowedConnection current;
         private volatile long since = System.nanoTime();

@@ -150,7 +150,8 @@ final class MysqlErrors implements RequestRunner.Errors {
             return "Could not connect to the MySQL server; check the host and port, and that the server is running.";
         }
         if (Connections.isSilence(e)) {
-            // The last heartbeats before a loss have less than the second that the server needs to report a lock.
+            // The server needs a second to report a lock wait, and the last heartbeats before a lease ends have less
+            // time.
             return System.nanoTime() - blockedUntil < 0 ? BLOCKED : "The MySQL server did not respond in time.";
         }
         return SENTENCES.getOrDefault(e.getErrorCode(), "The request to the MySQL server failed.");

@@ -69,7 +69,7 @@ final class MysqlSessionStore implements StoreSessions {
             }
             return alive;
         } catch (LockException e) {
-            // A holder may stop its work before the loss, which would be the first to name the cause.
+            // Warn now, because a holder may stop its work before the lost lease would report the cause.
             if (MysqlErrors.isBlocked(e) && warnings.tryAcquire(System.nanoTime())) {
                 LOG.log(Level.WARNING, "The client cannot renew its lease. " + e.getMessage());
             }

@@ -11,13 +11,13 @@ import java.util.concurrent.TimeUnit;
 import org.postgresql.PGConnection;
 
 /**
- * Tries out whether notifications reach a connection, and leaves nobody listening at the server if they do not: one
- * that listens for ever may keep the server's queue of notifications from being emptied.
+ * Tests whether notifications reach a connection, and stops listening if they do not. A listener that stays registered
+ * may prevent the server's notification queue from being emptied.
  */
 final class NotificationProbe {
     private static final int MILLIS = 2_000;
 
-    /** Where the trial will most likely fail, which each start has to wait for. */
+    /** A shorter wait behind a pooler, where the probe will probably fail and so delays every start. */
     private static final int MILLIS_IF_POOLED = 500;
 
     private static final int ROUNDS = 4;
@@ -28,9 +28,9 @@ final class NotificationProbe {
     private final String channel;
 
     /**
-     * Prepares a trial.
+     * Creates a probe.
      *
-     * @param connection one that is to listen, and whose answers are waited for no longer than for any request
+     * @param connection the connection that is to listen, with the normal request timeout
      * @param channel an SQL name
      */
     NotificationProbe(PostgresRequestSender calls, Connection connection, String channel) {
@@ -39,7 +39,7 @@ final class NotificationProbe {
         this.channel = channel;
     }
 
-    /** Listens, and says whether that is of any use; if it is not, nobody listens afterwards. */
+    /** Starts listening, and returns whether notifications arrive; if they do not, it stops listening again. */
     boolean succeeds() throws SQLException {
         if (!connection.isWrapperFor(PGConnection.class) || (calls.arePooled() && isShared())) {
             return false;
@@ -53,8 +53,9 @@ final class NotificationProbe {
     }
 
     /**
-     * Whether others are served by the same process of the server between two requests of this connection, or this one
-     * by several. A pooler gives out its connections in one order or another, so each round asks in another pattern.
+     * Returns whether the server process serves other connections between two requests of this one, or several
+     * processes serve this one. A pooler may hand out its connections in any order, so each round uses a different
+     * pattern.
      */
     private boolean isShared() throws SQLException {
         int own = run("");
@@ -79,7 +80,7 @@ final class NotificationProbe {
                     (sql, lockTimeoutMillis) -> sql.all(row -> true, "select pg_notify(?, '')", channel));
         } catch (BackendUnavailableException | NotPermittedException e) {
             if (e.getCause() instanceof SQLException said && PostgresErrors.mayBeForWaking(said)) {
-                // The server's queue may be full for the moment. Where no pooler is in between nothing else gets lost.
+                // The server's queue may be temporarily full. Without a pooler, nothing else can lose notifications.
                 return !calls.arePooled();
             }
             throw e;
@@ -94,7 +95,7 @@ final class NotificationProbe {
         return true;
     }
 
-    /** Behind a busy pooler the process that listens may be lent to others just now. */
+    /** Behind a busy pooler, the listening server process may currently be lent to another client. */
     private void stopListening(int process) throws SQLException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(MILLIS);
         boolean stopped;
@@ -103,9 +104,7 @@ final class NotificationProbe {
         } while (!stopped && System.nanoTime() - deadline < 0);
     }
 
-    /**
-     * Returns the process of the server that serves this connection, and does something more in the same transaction.
-     */
+    /** Returns the id of the server process for this connection, and runs more SQL in the same transaction. */
     private int run(String more) throws SQLException {
         connection.setNetworkTimeout(
                 Runnable::run, (int) Math.max(1, calls.requestTimeout().toMillis()));

@@ -18,13 +18,13 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGProperty;
 
 /**
- * Where a PostgreSQL backend is, taken from its address.
+ * A parsed {@code postgresql:} address.
  *
- * @param urls what the driver is given, one for each host; without user, password and parameters
- * @param settings what else the driver is given
- * @param options the parameters of our own
- * @param connections how many connections at most are used for requests other than heartbeats
- * @param shown the address as people may see it
+ * @param urls the JDBC URLs, one for each host; without user, password and parameters
+ * @param settings the driver's other settings
+ * @param options Locker's own parameters
+ * @param connections the maximum number of connections for requests other than heartbeats
+ * @param shown the address in a form that is safe to print
  * @param password the source of a password that replaces the one in the settings; null for none
  */
 record PostgresAddress(
@@ -34,7 +34,7 @@ record PostgresAddress(
         int connections,
         String shown,
         @Nullable PasswordSource password) {
-    /** The kind of server that takes writes, in the words of the driver. */
+    /** The driver's name for a server that accepts writes. */
     static final String PRIMARY = "primary";
 
     private static final String SCHEMA = "schema";
@@ -47,12 +47,12 @@ record PostgresAddress(
     static final int DEFAULT_CONNECTIONS = ConnectionSource.DEFAULT_CONNECTIONS;
     private static final String HOST = "([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?";
 
-    /** What the driver is told unless the address says otherwise. */
+    /** The driver's settings unless the address overrides them. */
     private static final Map<String, String> DEFAULTS = Map.of(
             PGProperty.APPLICATION_NAME.getName(), "locker",
             PGProperty.TCP_KEEP_ALIVE.getName(), "true");
 
-    /** With several servers only the primary will do, and which one that is may have changed just now. */
+    /** With several servers, only the primary is acceptable, and it may have changed very recently. */
     private static final Map<String, String> DEFAULTS_OF_SEVERAL =
             Map.of(PGProperty.TARGET_SERVER_TYPE.getName(), PRIMARY, PGProperty.HOST_RECHECK_SECONDS.getName(), "0");
 
@@ -71,7 +71,7 @@ record PostgresAddress(
         settings = Map.copyOf(settings);
     }
 
-    /** Reads an address; what is wrong with it is said without its password. */
+    /** Parses an address. No error message shows its password. */
     static PostgresAddress of(BackendUri uri) {
         return of(uri, PasswordSource.of(uri));
     }
@@ -94,7 +94,7 @@ record PostgresAddress(
         List<String> servers = servers(uri.parameters().getOrDefault("host", authority.rawHosts()), uri);
         DEFAULTS.forEach(settings::putIfAbsent);
         if (servers.size() > 1) {
-            // The driver sees one host at a time, so it would be content with the first standby.
+            // The driver sees one host at a time, so it would accept the first standby.
             settings.remove(PGProperty.TARGET_SERVER_TYPE.getName(), "preferPrimary");
             DEFAULTS_OF_SEVERAL.forEach(settings::putIfAbsent);
         }
@@ -114,7 +114,7 @@ record PostgresAddress(
 
     private static List<String> servers(String hosts, BackendUri uri) {
         if (hosts.isEmpty() && uri.parameters().containsKey(PGProperty.SERVICE.getName())) {
-            // Locks on localhost would exclude nobody on other machines.
+            // Locks on localhost would not exclude processes on other machines.
             throw new IllegalArgumentException(
                     "Locker does not read pg_service.conf; name the service's host in the address. address=" + uri);
         }
@@ -161,14 +161,14 @@ record PostgresAddress(
         return Integer.parseInt(text);
     }
 
-    /** What the driver is given, with the time that it has for one host. */
+    /** Returns the driver's settings, with the connect timeout for one host. */
     Properties properties(Duration connectTimeout) {
         Properties properties = new Properties();
         properties.putAll(settings);
         if (password != null) {
             PGProperty.PASSWORD.set(properties, password.read());
         }
-        // The driver bounds each step of a connection by whole seconds, and all of it by what loginTimeout says.
+        // The driver limits each step of connecting in whole seconds, and the total by loginTimeout.
         long seconds = Math.max(1, connectTimeout.plusMillis(999).toSeconds());
         properties.merge(
                 PGProperty.LOGIN_TIMEOUT.getName(),
@@ -185,7 +185,7 @@ record PostgresAddress(
         return seconds > 0 && seconds < Double.parseDouble(ours.toString()) ? given : ours;
     }
 
-    /** Without what the driver is given, which may be a secret. */
+    /** Omits the driver's settings, which may contain secrets. */
     @Override
     public String toString() {
         return shown;

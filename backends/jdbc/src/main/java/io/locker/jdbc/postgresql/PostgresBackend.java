@@ -20,19 +20,19 @@ import java.util.Set;
 final class PostgresBackend implements StoreBackend {
 
     /*
-     * Every request is one call of a function in the database, so that it is one round trip and one transaction; what
-     * the functions do, and why, stands in schema.sql. Requests share a few connections. Heartbeats have one of their
-     * own, because a client that cannot get one through loses everything it holds. One more connection listens.
+     * Every request is one call of a function in the database, so that it is one round trip and one transaction;
+     * schema.sql explains the functions. Requests share a few connections. Heartbeats have one of their own, because a
+     * client that cannot get one through loses everything it holds. One more connection listens.
      */
 
-    private static final Duration LOOK_AGAIN_WHEN_WOKEN = Duration.ofMillis(500);
-    private static final Duration LOOK_AGAIN_WHEN_NOT = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL_WITH_WAKE_UPS = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL_WITHOUT_WAKE_UPS = Duration.ofMillis(100);
 
-    /** What needs one order of all locks, or a server that notices the death of a process. */
-    private static final Set<Capability> CANNOT =
+    /** The capabilities that need a total order over all locks, or a server that notices when a process dies. */
+    private static final Set<Capability> UNSUPPORTED =
             EnumSet.of(Capability.ATOMIC_MULTI, Capability.DEADLOCK_SEARCH, Capability.CRASH_DETECTION);
 
-    /** More than a lock with its limits of claims and waiters comes to. */
+    /** More than the document of a lock with the maximum number of claims and waiters. */
     private static final int MAX_DOCUMENT = 64 << 20;
 
     private final PostgresRequestSender calls;
@@ -53,18 +53,18 @@ final class PostgresBackend implements StoreBackend {
         boolean woken = options.listening() && watch.start();
         recovery = new PostgresRecovery(new PostgresSchema(options.schema(), calls), epoch, quietPeriod);
         sessions = new PostgresSessionStore(calls, schema, watch, recovery, key);
-        Set<Capability> can = EnumSet.complementOf(EnumSet.copyOf(CANNOT));
+        Set<Capability> can = EnumSet.complementOf(EnumSet.copyOf(UNSUPPORTED));
         if (!woken) {
             can.remove(Capability.PUSH);
         }
         Duration lookAgain = options.lookAgain();
         if (lookAgain == null) {
-            lookAgain = woken ? LOOK_AGAIN_WHEN_WOKEN : LOOK_AGAIN_WHEN_NOT;
+            lookAgain = woken ? POLL_INTERVAL_WITH_WAKE_UPS : POLL_INTERVAL_WITHOUT_WAKE_UPS;
         }
         capabilities = new Capabilities(can, lookAgain, MAX_DOCUMENT);
     }
 
-    /** Opens the backend, and all that it needs, so that what is wrong is said at once. */
+    /** Opens the backend and everything that it needs, so that a problem is reported immediately. */
     static PostgresBackend open(
             ConnectionSource connections, PostgresOptions options, String shown, Duration requestTimeout) {
         return open(connections, options, shown, requestTimeout, SchemaRepair.QUIET_PERIOD);

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
-/** Turns what the server, the driver and the network say into sentences that tell what is known and what to do. */
+/**
+ * Translates errors of the server, the driver and the network into exceptions that say what is known and what to do.
+ */
 final class PostgresErrors implements RequestRunner.Errors {
-    /** Of a transaction that may not write, as on a standby. */
+    /** The SQLSTATE of a read-only transaction, as on a standby. */
     static final String STANDBY = "25006";
 
-    /** Ours, of a commit that did not wait for the synchronous standbys to the end. */
+    /** Locker's own SQLSTATE for a commit whose wait for the synchronous standbys was cut short. */
     static final String UNCONFIRMED = "LK003";
 
     private static final String OTHER_ISOLATION = "LK001";
@@ -43,7 +45,7 @@ final class PostgresErrors implements RequestRunner.Errors {
                     + " applied or may be applied later.";
     private static final String ANYTHING_ELSE = "The request to the PostgreSQL server failed.";
 
-    /** By SQLSTATE. */
+    /** The messages by SQLSTATE. */
     private static final Map<String, String> SENTENCES = Map.ofEntries(
             Map.entry("28P01", REFUSED),
             Map.entry("28000", REFUSED),
@@ -82,10 +84,10 @@ final class PostgresErrors implements RequestRunner.Errors {
                     "The wait for a synchronous standby was cancelled, so the commit may not have been replicated."),
             Map.entry("LK002", "The epochs of this database are exhausted, so tokens cannot increase any further."));
 
-    /** After these the server closes the connection, whatever it was doing. */
-    private static final Set<String> LAST_WORDS = Set.of("57P01", "57P02", "57P04", "57P05", "25P03");
+    /** The states after which the server closes the connection, whatever it was doing. */
+    private static final Set<String> CONNECTION_CLOSING_STATES = Set.of("57P01", "57P02", "57P04", "57P05", "25P03");
 
-    /** After these the same request without a wake-up would fail as well, or wait once more. */
+    /** The states after which the same request without a wake-up would also fail, or wait again. */
     private static final Set<String> OF_THE_REQUEST =
             Set.of(STANDBY, OTHER_ISOLATION, "55P03", "57014", "42883", "42P01", "42P10", "3F000");
 
@@ -132,7 +134,7 @@ final class PostgresErrors implements RequestRunner.Errors {
                         + " the server is running.";
             }
         }
-        // A pool says the same when the server is away, but then names that as the cause.
+        // A pool throws the same exception when the server is unreachable, but then gives that as the cause.
         if (all(e).stream().anyMatch(SQLTransientConnectionException.class::isInstance)) {
             return "The DataSource had no free connection, possibly because threads hold connections while they"
                     + " acquire locks; enlarge the pool, or give Locker its own pool.";
@@ -156,35 +158,35 @@ final class PostgresErrors implements RequestRunner.Errors {
         return PermanentErrorClassifier.unavailable((silent ? ofNetwork(e) : sentence) + fields(e), e);
     }
 
-    /** What to throw with a sentence of the caller's. */
+    /** Returns an exception with the given message. */
     BackendUnavailableException unavailable(String sentence) {
         return BackendUnavailableException.lasting(sentence + " server=" + server, null);
     }
 
     /**
-     * Whether the server has said itself that it failed, and stayed on the line to say that the transaction is over.
-     * What it says as its last words may have come after the commit.
+     * Returns whether the server itself reported the failure and kept the connection, so that the transaction is
+     * certainly rolled back. An error with which it closes the connection may have come after the commit.
      */
     private static boolean isUndone(SQLException e) {
         return !isBroken(e) && (isStandby(e) || all(e).stream().anyMatch(cause -> serverMessage(cause) != null));
     }
 
     /**
-     * Whether a request that was also to wake somebody may have failed for that alone, as it does at the commit when
-     * the server's queue of notifications is full; nothing was changed then.
+     * Returns whether a request may have failed only because of its wake-up, as happens at the commit when the server's
+     * notification queue is full. Nothing was changed in that case.
      */
     static boolean mayBeForWaking(SQLException e) {
         return isUndone(e) && !OF_THE_REQUEST.contains(String.valueOf(e.getSQLState()));
     }
 
-    /** Whether the connection is of no use any more. */
+    /** Returns whether the connection is unusable. */
     static boolean isBroken(SQLException e) {
         for (Throwable cause : all(e)) {
             if (cause instanceof IOException) {
                 return true;
             }
             String state = cause instanceof SQLException sql ? String.valueOf(sql.getSQLState()) : "";
-            if (state.startsWith("08") || LAST_WORDS.contains(state)) {
+            if (state.startsWith("08") || CONNECTION_CLOSING_STATES.contains(state)) {
                 return true;
             }
         }
@@ -207,7 +209,7 @@ final class PostgresErrors implements RequestRunner.Errors {
                 && !String.valueOf(message.getMessage()).contains("locker_");
     }
 
-    /** Whether another connection may lead to another server, which can do what this one cannot. */
+    /** Returns whether the server is a standby, so that a new connection may reach the primary instead. */
     static boolean isStandby(SQLException e) {
         return STANDBY.equals(e.getSQLState());
     }
@@ -217,7 +219,7 @@ final class PostgresErrors implements RequestRunner.Errors {
         return "55P03".equals(e.getSQLState());
     }
 
-    /** Whether the transaction began with another isolation than READ COMMITTED, and did nothing. */
+    /** Returns whether the transaction did nothing because its isolation level was not READ COMMITTED. */
     static boolean isOtherIsolation(SQLException e) {
         return OTHER_ISOLATION.equals(e.getSQLState());
     }
@@ -233,7 +235,7 @@ final class PostgresErrors implements RequestRunner.Errors {
                 + String.valueOf(detail).replace('\n', ' ');
     }
 
-    /** The exception with its causes and those that came after it. */
+    /** Returns the exception with its causes and its chained exceptions. */
     private static Set<Throwable> all(SQLException e) {
         Set<Throwable> all = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Throwable> next = new ArrayDeque<>();

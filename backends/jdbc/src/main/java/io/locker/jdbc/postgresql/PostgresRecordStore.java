@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The records of locks, by the functions of the schema. */
+/** Reads and writes the records of locks, through the schema's functions. */
 final class PostgresRecordStore implements SwapBatcher.Sender {
     private static final String[] NOBODY = {};
     private static final Pattern INBOX_ID = Pattern.compile("[0-9]{1,18}");
@@ -31,10 +31,10 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
     /** The column that a difference replaces if the client knows an earlier document. */
     private static final String DOCUMENT = " document,";
 
-    /** A handle of an inbox that none has. */
+    /** An inbox handle that matches no inbox. */
     private static final long NONE = -1;
 
-    /** For how long a swap waits for a batch to begin, and a batch for a row that somebody else has locked. */
+    /** How long a swap waits for a batch to begin, and a batch for a row that another transaction has locked. */
     private static final int BATCH_LOCK_TIMEOUT_MILLIS = 50;
 
     /** A longer document would hold up the others in its batch. */
@@ -49,7 +49,7 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
     private final PostgresWakeKey wakeKey;
     private final SwapBatcher batcher;
     private final UncontendedSwapSender uncontended;
-    private final PostgresStandbyAck seal = new PostgresStandbyAck();
+    private final PostgresStandbyAck standbyAck = new PostgresStandbyAck();
     private final String read;
     private final String readAll;
     private final String post;
@@ -104,14 +104,14 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
     }
 
     private LockRecord read(LockName name, @Nullable KnownDocument known) {
-        long confirmed = seal.known(name);
+        long confirmed = standbyAck.known(name);
         LockRecord answer = calls.ask(
                 Purpose.REQUEST,
                 (sql, lockTimeoutMillis) -> sql.one(
                         row -> record(row, null),
                         known == null ? read : readDelta,
                         referringTo(known, confirmed, lockTimeoutMillis, name.value())));
-        return resolve(name, known, seal.confirmed(name, answer));
+        return resolve(name, known, standbyAck.confirmed(name, answer));
     }
 
     /** Puts the parameters of {@code locker_delta} in front of the others, if a document is known. */
@@ -132,10 +132,12 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
             return read(name);
         }
         KnownDocument known = documents.get(name);
-        Request<LockRecord> unheard = posting(name, known, requests, Set.of());
+        Request<LockRecord> withoutWakeUps = posting(name, known, requests, Set.of());
         LockRecord answer = calls.change(
-                wake.isEmpty() ? unheard : posting(name, known, requests, wake), unheard, calls.deadline());
-        return documents.resolvePosted(name, known, seal.confirmed(name, answer), () -> read(name, null));
+                wake.isEmpty() ? withoutWakeUps : posting(name, known, requests, wake),
+                withoutWakeUps,
+                calls.deadline());
+        return documents.resolvePosted(name, known, standbyAck.confirmed(name, answer), () -> read(name, null));
     }
 
     private Request<LockRecord> posting(
@@ -145,7 +147,7 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
                 known == null ? post : postDelta,
                 referringTo(
                         known,
-                        seal.known(name),
+                        standbyAck.known(name),
                         lockTimeoutMillis,
                         name.value(),
                         requests.toArray(NOBODY),
@@ -156,16 +158,18 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
     SwapResult compareAndSet(Swap wanted, boolean flush) {
         KnownDocument known = documents.get(wanted.name());
         SwapResult answer = known == null ? swapWhole(wanted, flush) : swapSpliced(wanted, known, calls.deadline());
-        seal.confirmed(wanted.name(), answer.record());
+        standbyAck.confirmed(wanted.name(), answer.record());
         return new SwapResult(
                 answer.applied(), resolve(wanted.name(), answer.applied() ? null : known, answer.record()));
     }
 
     /** Sends a swap through {@code locker_splice}, which also lets its wake-ups refer to the document. */
     private SwapResult swapSpliced(Swap wanted, @Nullable KnownDocument known, long deadline) {
-        Request<SwapResult> unheard = splicing(wanted, known, Set.of());
+        Request<SwapResult> withoutWakeUps = splicing(wanted, known, Set.of());
         return calls.change(
-                wanted.wake().isEmpty() ? unheard : splicing(wanted, known, wanted.wake()), unheard, deadline);
+                wanted.wake().isEmpty() ? withoutWakeUps : splicing(wanted, known, wanted.wake()),
+                withoutWakeUps,
+                deadline);
     }
 
     private Request<SwapResult> splicing(Swap wanted, @Nullable KnownDocument known, Set<String> wake) {
@@ -175,7 +179,7 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
         String statement = key == null ? swapSpliced : swapSigned;
         return (sql, lockTimeoutMillis) -> {
             List<@Nullable Object> values = new ArrayList<>();
-            Collections.addAll(values, referringTo(known, seal.known(wanted.name()), lockTimeoutMillis));
+            Collections.addAll(values, referringTo(known, standbyAck.known(wanted.name()), lockTimeoutMillis));
             if (key != null) {
                 Collections.addAll(values, name, wake.toArray(NOBODY), key);
             }
@@ -219,8 +223,9 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
         if (optionalFunctions && !wake.isEmpty()) {
             return swapSpliced(request.swap(), null, request.deadline());
         }
-        Request<SwapResult> unheard = swapping(request, Set.of());
-        return calls.change(wake.isEmpty() ? unheard : swapping(request, wake), unheard, request.deadline());
+        Request<SwapResult> withoutWakeUps = swapping(request, Set.of());
+        return calls.change(
+                wake.isEmpty() ? withoutWakeUps : swapping(request, wake), withoutWakeUps, request.deadline());
     }
 
     @Override
@@ -269,7 +274,7 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
         return (sql, lockTimeoutMillis) -> sql.one(
                 row -> result(row, wanted),
                 request.flush() ? swap : swapWithoutFlush,
-                seal.known(wanted.name()),
+                standbyAck.known(wanted.name()),
                 lockTimeoutMillis,
                 wanted.name().value(),
                 wanted.expected(),
@@ -280,7 +285,7 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
                 lockTimeoutMillis);
     }
 
-    /** On a standby a swap that has nothing to change fails by nothing. */
+    /** Checks for a read-only transaction, because a swap that changes nothing would not fail on a standby. */
     private static SwapResult result(ResultSet row, Swap wanted) throws SQLException {
         if (row.getBoolean(10)) {
             throw new SQLException("The transaction was read-only.", PostgresErrors.STANDBY);
@@ -291,7 +296,7 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
 
     List<LockName> names(String prefix, String after, int limit) {
         List<LockName> names = new ArrayList<>();
-        // Names with one prefix stand together, so the first one without it ends the page.
+        // Names with the same prefix are adjacent, so the first one without it ends the page.
         for (String name : calls.ask(
                 Purpose.REQUEST,
                 (sql, lockTimeoutMillis) -> sql.all(row -> row.getString(1), this.names, prefix, after, limit))) {

@@ -11,10 +11,10 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests, each over a connection borrowed for it, and says how those failed that did.
+ * Sends requests, each on a borrowed connection, and translates their failures.
  *
- * <p>A request ends within the request timeout: what waits for a lock at the server is told to give up a little
- * earlier, and what hangs on the way is cut off. An interrupt ends no request; the thread finds it pending afterwards.
+ * <p>A request ends within the request timeout: a wait for a lock on the server times out slightly earlier, and a
+ * hanging connection is cut. An interrupt does not end a request, and the thread's interrupt status is preserved.
  */
 final class PostgresRequestSender {
 
@@ -22,10 +22,10 @@ final class PostgresRequestSender {
     interface Request<T> {
 
         /**
-         * Sends it.
+         * Sends the request.
          *
          * @param sql the connection
-         * @param lockTimeoutMillis for how many milliseconds at most the server may wait for locks
+         * @param lockTimeoutMillis the maximum time for which the server may wait for locks
          */
         T send(PostgresStatementRunner sql, int lockTimeoutMillis) throws SQLException;
     }
@@ -51,7 +51,7 @@ final class PostgresRequestSender {
         return requestTimeout;
     }
 
-    /** When the time of a request that begins now is over. */
+    /** Returns the deadline of a request that begins now. */
     long deadline() {
         return System.nanoTime() + requestTimeout.toNanos();
     }
@@ -60,18 +60,18 @@ final class PostgresRequestSender {
         return connections.parallelism();
     }
 
-    /** Asks once whether the connections lead to the server itself, which remembers what was prepared. */
+    /** Determines once whether connections go directly to the server, which keeps prepared statements. */
     void findOutWhetherDirect() {
         boolean direct = ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.isDirect());
         waitMode = new ConnectionTraits(!direct, waitMode.otherIsolation());
     }
 
-    /** Whether a pooler may stand between, which gives each transaction another connection to the server. */
+    /** Returns whether there may be a pooler that gives each transaction a different server connection. */
     boolean arePooled() {
         return waitMode.pooled();
     }
 
-    /** Sends a request that can be repeated without harm; it fails only if it is certain that no answer was had. */
+    /** Sends a request that is safe to repeat, and therefore never has an unknown outcome. */
     <T> T ask(Purpose use, Request<T> request) {
         return call(use, request, null, deadline());
     }
@@ -84,31 +84,32 @@ final class PostgresRequestSender {
     /**
      * Sends a request that must not be repeated, and wakes sessions.
      *
-     * @param unheard the same without waking, for a server that cannot: a wake-up is a hint, and costs no write
+     * @param withoutWakeUps the same request without wake-ups, for a server that cannot send them; a wake-up is only a
+     *     hint, and must not make a write fail
      */
-    <T> T change(Request<T> request, Request<T> unheard, long deadline) {
-        return call(Purpose.REQUEST, request, unheard, deadline);
+    <T> T change(Request<T> request, Request<T> withoutWakeUps, long deadline) {
+        return call(Purpose.REQUEST, request, withoutWakeUps, deadline);
     }
 
-    /** Sends a request that must not be repeated, where heartbeats go. */
+    /** Sends a request that must not be repeated, on the heartbeat connection. */
     <T> T changeSession(Request<T> request) {
         return call(Purpose.SESSION, request, request, deadline());
     }
 
-    /** Sends a request; one that changes something comes with what to send in its place if the server cannot wake. */
-    private <T> T call(Purpose use, Request<T> request, @Nullable Request<T> unheard, long deadline) {
-        return runner.run(use, new Attempts<>(request, unheard), unheard != null, deadline);
+    /** Sends a request. One that changes data has a fallback for a server that cannot send wake-ups. */
+    private <T> T call(Purpose use, Request<T> request, @Nullable Request<T> withoutWakeUps, long deadline) {
+        return runner.run(use, new Attempts<>(request, withoutWakeUps), withoutWakeUps != null, deadline);
     }
 
     /** The attempts at one request, which adapt to a server with another isolation level or without notifications. */
     private final class Attempts<T> implements RequestRunner.Request<T> {
-        private final @Nullable Request<T> unheard;
+        private final @Nullable Request<T> withoutWakeUps;
         private Request<T> present;
         private ConnectionTraits traits = waitMode;
 
-        Attempts(Request<T> first, @Nullable Request<T> unheard) {
+        Attempts(Request<T> first, @Nullable Request<T> withoutWakeUps) {
             present = first;
-            this.unheard = unheard;
+            this.withoutWakeUps = withoutWakeUps;
         }
 
         @Override
@@ -123,8 +124,8 @@ final class PostgresRequestSender {
                 waitMode = new ConnectionTraits(traits.pooled(), true);
                 return true;
             }
-            if (unheard != null && !present.equals(unheard) && PostgresErrors.mayBeForWaking(e)) {
-                present = unheard;
+            if (withoutWakeUps != null && !present.equals(withoutWakeUps) && PostgresErrors.mayBeForWaking(e)) {
+                present = withoutWakeUps;
                 return true;
             }
             return false;
@@ -135,7 +136,7 @@ final class PostgresRequestSender {
         return connections.belongsToProgram();
     }
 
-    /** Borrows a connection for as long as the caller likes. */
+    /** Borrows a connection that the caller may keep indefinitely. */
     BorrowedConnection openToKeep() {
         try {
             return connections.openToKeep(System.nanoTime() + requestTimeout.toNanos());

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the tables of a new schema, and refuses what this version cannot use. */
+/** Creates the tables of a new schema, and refuses a schema that this version cannot use. */
 final class PostgresSchema {
     private static final System.Logger LOG = System.getLogger(PostgresSchema.class.getName());
     private static final int VERSION = 1;
@@ -26,24 +26,29 @@ final class PostgresSchema {
             -- grant execute on all functions in schema @schema@ to app_user;
             """;
 
-    /** What optional.sql makes. A function that changes gets a new name, because installed ones stay as they are. */
+    /**
+     * Checks for the functions of optional.sql. A function that changes gets a new name, because installed ones stay as
+     * they are.
+     */
     private static final String HAS_OPTIONAL = """
             (select count(*) = 4 from pg_proc where pronamespace = to_regnamespace('@schema@')
               and proname in ('locker_swap_batch', 'locker_swap_uncontended', 'locker_delta', 'locker_splice')
               and has_function_privilege(oid, 'execute'))""";
 
-    /** What planner.sql sets. Replacing a function drops its settings, so each one counts. */
+    /** Checks for the settings of planner.sql. Replacing a function drops its settings, so each one counts. */
     private static final String HAS_PLANNER_SETTINGS = """
             (select count(*) = 4 from pg_proc where pronamespace = to_regnamespace('@schema@')
               and proname in ('locker_read', 'locker_swap', 'locker_swap_uncontended', 'locker_splice')
               and 'enable_bitmapscan=off' = any (proconfig))""";
 
-    /** What signed.sql makes. */
+    /** Checks for the objects of signed.sql. */
     private static final String HAS_SIGNED_WAKE_UPS = """
             (to_regclass('@schema@.locker_wake_key') is not null
               and to_regproc('@schema@.locker_tell_signed') is not null)""";
 
-    /** Gives up soon behind an open transaction: the server would wait on after the client has gone. */
+    /**
+     * Times out quickly behind an open transaction, because the server would keep waiting after the client has gone.
+     */
     private static final String AS_OWNER = """
             do $locker$ begin
             if (select pg_get_userbyid(relowner) = current_user from pg_class
@@ -106,7 +111,7 @@ final class PostgresSchema {
                 schema, "begin;\n\ncreate schema if not exists @schema@;\n\n" + definitions() + GRANTS + "\ncommit;\n");
     }
 
-    /** The same as one statement, which does nothing if somebody else was faster. */
+    /** Returns the same script as one statement, which does nothing if another client has already run it. */
     private static String once(String schema) {
         return in(
                 schema,
@@ -157,7 +162,7 @@ final class PostgresSchema {
         }
     }
 
-    /** Makes the tables if there are none; one client does, if many come at once. */
+    /** Creates the tables if there are none; of concurrent clients, only one does. */
     void prepare() {
         ExistingSchema found = calls.ask(
                 Purpose.REQUEST,
@@ -195,7 +200,7 @@ final class PostgresSchema {
     }
 
     /**
-     * Says whether this user can call the optional functions. The owner of the tables adds them, the settings of the
+     * Returns whether this user can call the optional functions. The owner of the tables adds them, the settings of the
      * planner and signed wake-ups, if they are missing.
      */
     boolean prepareOptionalFunctions() {
@@ -207,7 +212,7 @@ final class PostgresSchema {
         return hasFunctions;
     }
 
-    /** Runs a script as the owner unless a condition holds, and says whether it holds afterwards. */
+    /** Runs a script as the owner unless a condition holds, and returns whether it holds afterwards. */
     private boolean ensure(String condition, String script) {
         if (holds(condition)) {
             return true;
@@ -226,7 +231,7 @@ final class PostgresSchema {
         return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.one(row -> row.getBoolean(1), query));
     }
 
-    /** After an unknown outcome it may be done again, so that is no other than none. */
+    /** Creates the schema. This is safe to repeat, so an unknown outcome is reported as an ordinary failure. */
     private void make() {
         try {
             calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(row -> true, once(schema)));

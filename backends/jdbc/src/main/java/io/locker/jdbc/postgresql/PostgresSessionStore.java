@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
-/** The sessions of a PostgreSQL backend: a row for each, whose time is over by the server's clock. */
+/** The sessions of a PostgreSQL backend, as rows that expire by the server's clock. */
 final class PostgresSessionStore implements StoreSessions {
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final String[] NOBODY = {};
@@ -64,7 +64,7 @@ final class PostgresSessionStore implements StoreSessions {
             // No heartbeat has checked the connection lately. A query can be repeated on a new one; the insert cannot.
             calls.ask(Purpose.SESSION, (sql, lockTimeoutMillis) -> sql.all(row -> true, "select 1"));
         }
-        // The listener before the row: whoever finds the session may wake it.
+        // Listen before inserting the row, because any client that finds the session may wake it.
         watch.listen(session.id(), listener);
         boolean opened = false;
         try {
@@ -92,7 +92,10 @@ final class PostgresSessionStore implements StoreSessions {
         return row.getBoolean(1);
     }
 
-    /** Has the heartbeats of its session look after a release; false if they cannot, and it must wait for the disk. */
+    /**
+     * Lets the session's heartbeats verify an unflushed release; returns false if they cannot, so that it must be
+     * flushed.
+     */
     boolean confirmLater(UncontendedRelease release) {
         UnflushedReleases releases = unflushed.get(release.session());
         return releases != null && releases.add(release);
@@ -114,7 +117,7 @@ final class PostgresSessionStore implements StoreSessions {
         return alive;
     }
 
-    /** The commit of a heartbeat takes all to the disk that its statement has seen. */
+    /** A heartbeat's commit also flushes everything that its statement has seen. */
     private boolean sendBeat(PostgresStatementRunner sql, String session, boolean sweep, int lockTimeoutMillis)
             throws SQLException {
         long begin = System.nanoTime();
@@ -131,7 +134,7 @@ final class PostgresSessionStore implements StoreSessions {
                 result.undone.forEach(name -> watch.wakeOwn(session, name));
                 return result.alive;
             } catch (SQLException e) {
-                // A table of locks that is locked, as by VACUUM FULL, must not end the session.
+                // A locked lock table, as during VACUUM FULL, must not end the session.
                 boolean timeLeft = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin) < lockTimeoutMillis / 2;
                 if (!PostgresErrors.isLockTimeout(e) || !timeLeft) {
                     throw e;
@@ -157,7 +160,7 @@ final class PostgresSessionStore implements StoreSessions {
         unflushed.remove(session);
     }
 
-    /** One heartbeat in ten seconds also removes the sessions of which nobody asks whether they are dead. */
+    /** One heartbeat in ten seconds also removes expired sessions that no client asks about. */
     private boolean isTimeToSweep() {
         long due = sweepAt.get();
         long now = System.nanoTime();

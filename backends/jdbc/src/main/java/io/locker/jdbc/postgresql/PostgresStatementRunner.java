@@ -24,7 +24,7 @@ final class PostgresStatementRunner {
     /** The source file of PostgreSQL in which a commit waits for standbys. */
     private static final String SYNCHRONOUS_REPLICATION = "syncrep.c";
 
-    /** Reads the present row of a result. */
+    /** Reads the current row of a result. */
     interface Row<T> {
         T read(ResultSet row) throws SQLException;
     }
@@ -32,7 +32,7 @@ final class PostgresStatementRunner {
     /**
      * What is known of the connections.
      *
-     * @param pooled whether a pooler may stand between, which loses prepared statements
+     * @param pooled whether there may be a pooler in between, which loses prepared statements
      * @param otherIsolation whether transactions would begin with another isolation than READ COMMITTED
      */
     record ConnectionTraits(boolean pooled, boolean otherIsolation) {}
@@ -68,8 +68,8 @@ final class PostgresStatementRunner {
     }
 
     /**
-     * Who ends the wait for a synchronous standby ends it with a commit that is on this server alone, and with a
-     * warning. Its text is in the language of the server; where in the server it comes from is not.
+     * Detects a cancelled wait for a synchronous standby, which leaves a commit on this server only, and a warning. The
+     * warning's text is localized, so it is recognized by the source file that raised it.
      */
     private static void refuseUnconfirmed(Statement statement) throws SQLException {
         for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
@@ -82,14 +82,16 @@ final class PostgresStatementRunner {
         }
     }
 
-    /** Whether the server itself is at the other end: a pooler greets with the number of a process that is none. */
+    /**
+     * Returns whether the connection goes directly to the server. A pooler reports a process id that does not exist.
+     */
     boolean isDirect() throws SQLException {
         int process = one(row -> row.getInt(1), "select pg_backend_pid()");
         return connection.isWrapperFor(PGConnection.class)
                 && connection.unwrap(PGConnection.class).getBackendPID() == process;
     }
 
-    /** Returns the one row that a function answers. */
+    /** Returns the single row that a function returns. */
     <T> T one(Row<T> row, String sql, @Nullable Object... values) throws SQLException {
         List<T> rows = all(row, sql, values);
         if (rows.size() != 1) {

@@ -23,13 +23,16 @@ import org.postgresql.PGNotification;
 /**
  * Delivers the wake-ups of this client's sessions, from one connection that listens, on one thread.
  *
- * <p>Behind a pooler that gives each transaction another connection nothing that was listened for ever arrives. This is
- * tried out at the start, and where it is so the sessions have no channel and nobody notifies them.
+ * <p>Behind a transaction pooler, notifications never arrive. The client probes for this at the start; if so, its
+ * sessions have no channel and get no notifications.
  */
 final class PostgresWakeUps {
     private static final int QUIET_MILLIS = 15_000;
 
-    /** A read cannot be ended without breaking its connection; on one of the program's it is therefore short. */
+    /**
+     * A read cannot be ended without breaking its connection; on a connection from the program's pool it is therefore
+     * short.
+     */
     private static final int SHORT_READ_MILLIS = 200;
 
     private static final Backoff RECONNECT = Backoff.ofMillis(100, 2_000);
@@ -55,7 +58,7 @@ final class PostgresWakeUps {
         this.epoch = epoch;
     }
 
-    /** Where to notify this client; null if that does not reach it. */
+    /** Returns the channel for notifying this client; null if notifications do not reach it. */
     @Nullable
     String channel() {
         return started ? name : null;
@@ -86,7 +89,7 @@ final class PostgresWakeUps {
         }
     }
 
-    /** Begins to listen, and says whether that is of any use here. */
+    /** Starts listening, and returns whether notifications reach this client. */
     boolean start() {
         BorrowedConnection loan = calls.openToKeep();
         boolean heard = false;
@@ -117,7 +120,7 @@ final class PostgresWakeUps {
         }
     }
 
-    /** Waits for notifications, for so long at most. */
+    /** Waits for notifications, at most for the given time. */
     static PGNotification[] notifications(Connection connection, int millis) throws SQLException {
         PGNotification[] heard = connection.unwrap(PGConnection.class).getNotifications(millis);
         return heard == null ? new PGNotification[0] : heard;
@@ -198,12 +201,12 @@ final class PostgresWakeUps {
                 }
                 message.deliverTo(listener);
             } catch (IllegalArgumentException e) {
-                // Anybody may notify, with anything.
+                // Any database user may send a notification with any payload.
             }
         }
     }
 
-    /** Says whether the connection is as it was before: it listens no more, and keeps no notifications. */
+    /** Restores the connection, and returns whether it has stopped listening and has no pending notifications. */
     private boolean stopListening(@Nullable BorrowedConnection loan) {
         if (loan == null) {
             return false;
@@ -224,7 +227,10 @@ final class PostgresWakeUps {
         }
     }
 
-    /** Ends the thread. It has a moment to give a connection of the program back whole; any other is cut. */
+    /**
+     * Ends the thread. It gets a moment to return a connection of the program's pool intact; any other connection is
+     * aborted.
+     */
     void close() {
         closed = true;
         sessions.clear();

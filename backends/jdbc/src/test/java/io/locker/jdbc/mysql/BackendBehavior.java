@@ -174,7 +174,7 @@ abstract class BackendBehavior {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void sixteenThreadsMeetNoError(boolean oneName) throws Exception {
+    void sixteenConcurrentThreadsGetNoError(boolean oneName) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(16);
         try (StoreBackend store = MysqlTestSchema.open(schema.address() + "?connections=16", Await.EVENTUALLY)) {
             List<Callable<Integer>> work = IntStream.range(0, 16)

@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A database for one test. An installation is costly, so a closed one is emptied and used again. */
 final class MysqlTestSchema implements StoreSubject {
-    /** Times that do not run out by accident. */
+    /** Options with timeouts that are too long to expire by accident. */
     static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Await.SOON);
 

@@ -49,7 +49,7 @@ final class PostgresAddressTest {
     }
 
     @Test
-    void parametersOfTheDriverAreGivenToIt() {
+    void driverParametersArePassedOn() {
         Properties properties = address("postgresql://db/app?sslmode=verify-full&sslrootcert=/etc/ca.pem&user=me")
                 .properties(PATIENCE);
 
@@ -60,7 +60,7 @@ final class PostgresAddressTest {
     }
 
     @Test
-    void parametersOfOurOwnAreRead() {
+    void lockersOwnParametersAreParsed() {
         PostgresAddress address =
                 address("postgresql://db/app?schema=locks_2&lookAgain=250ms&listen=false&connections=8");
 
@@ -71,7 +71,7 @@ final class PostgresAddressTest {
     }
 
     @Test
-    void ofSeveralServersThePrimaryIsTaken() {
+    void thePrimaryIsChosenAmongSeveralServers() {
         assertThat(address("postgresql://h1,h2/app").properties(PATIENCE)).containsEntry("targetServerType", "primary");
         assertThat(address("postgresql://h1/app").properties(PATIENCE)).doesNotContainKey("targetServerType");
         assertThat(address("postgresql://h1,h2/app?targetServerType=any").properties(PATIENCE))
@@ -82,7 +82,7 @@ final class PostgresAddressTest {
     }
 
     @Test
-    void aConnectionIsGivenUpInTime() {
+    void connectingHasATimeout() {
         assertThat(address("postgresql://h1,h2/app").properties(PATIENCE))
                 .containsEntry("loginTimeout", "1.5")
                 .containsEntry("connectTimeout", "2")
@@ -112,17 +112,17 @@ final class PostgresAddressTest {
                 "postgresql://me:secret@::1/app",
                 "postgresql://me:secret@d%62/app"
             })
-    void aServerThatIsNoneIsRefused(String text) {
+    void anInvalidServerIsRefused(String text) {
         assertRefused(text, "The servers must be a comma-separated list");
     }
 
     @Test
-    void aServiceIsNotTakenForThisMachine() {
+    void aServiceNameIsRefusedInsteadOfMeaningLocalhost() {
         assertRefused("postgresql:///?service=prod", "Locker does not read pg_service.conf");
     }
 
     @Test
-    void halfAnEscapeIsRefused() {
+    void anIncompleteEscapeIsRefused() {
         assertRefused("postgresql://me:secret%4@db/app", "A percent sign in an address");
         assertRefused("postgresql://me:secret@db/app%zz", "A percent sign in an address");
     }
@@ -142,7 +142,7 @@ final class PostgresAddressTest {
     }
 
     @Test
-    void aParameterThatNobodyKnowsIsRefused() {
+    void anUnknownParameterIsRefused() {
         assertRefused("postgresql://db/app?shcema=secret", "The address has a parameter that neither");
     }
 
@@ -158,13 +158,13 @@ final class PostgresAddressTest {
                 "ca=ca.pem&sslmode=prefer",
                 "sslrootcert=system&sslmode=require"
             })
-    void aValueThatMakesNoSenseIsRefused(String parameter) {
+    void anInvalidValueIsRefused(String parameter) {
         assertRefused("postgresql://db/app?" + parameter, "The parameter ");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a-b", "a\"b", "1a", "a.b", "ä"})
-    void aSchemaThatIsNoPlainNameIsRefused(String schema) {
+    void aSchemaThatIsNotAPlainNameIsRefused(String schema) {
         assertRefused("postgresql://db/app?schema=" + schema, "A schema name must have 1 to 63");
         assertRefused("postgresql://db/app?schema=" + "a".repeat(64), "A schema name must have 1 to 63");
     }

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** What happens when a PostgreSQL backend is opened: where there is none, and where it is not as it should be. */
+/** Tests opening a PostgreSQL backend when the server or the schema is missing or unsuitable. */
 final class PostgresOpeningTest {
     private static final Duration TIMEOUT = Await.SOON;
     private static final LockName NAME = new LockName("opening/42");
@@ -61,10 +61,10 @@ final class PostgresOpeningTest {
 
     /** There is no such server, database or user. */
     @Nested
-    class WhereNothingIs {
+    class MissingServer {
 
         @Test
-        void nobodyListens() throws IOException {
+        void aClosedPortIsReported() throws IOException {
             int port = TestServers.freePort();
 
             assertFails(
@@ -74,7 +74,7 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void theHostIsNotKnown() {
+        void anUnknownHostIsReported() {
             assertFails(
                     "postgresql://me:secret@nowhere.invalid/app",
                     BackendUnavailableException.class,
@@ -82,7 +82,7 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void theServerDoesNotAnswer() throws IOException {
+        void aServerThatDoesNotRespondIsReported() throws IOException {
             try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
                 long before = System.nanoTime();
                 assertThatThrownBy(() -> PostgresTestSchema.open(
@@ -95,14 +95,14 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void thereIsNoSuchDatabase() {
+        void aMissingDatabaseIsReported() {
             String address = testSchema.address().replace("/postgres?", "/nothing_of_the_kind?");
 
             assertFails(address, BackendUnavailableException.class, "The database does not exist");
         }
 
         @Test
-        void thereIsNoSuchUser() {
+        void aMissingUserIsReported() {
             String address = testSchema.address().replace("postgres@", "nobody_of_the_kind:secret@");
 
             assertFails(address, NotPermittedException.class, "The PostgreSQL server denied access;");
@@ -110,7 +110,7 @@ final class PostgresOpeningTest {
     }
 
     @Test
-    void withoutTheDriverItIsNamed() throws Exception {
+    void aMissingDriverIsNamedInTheError() throws Exception {
         try (URLClassLoader loader = loader(false, ClassLoader.getPlatformClassLoader())) {
             Object locker = loader.loadClass("io.locker.Locker")
                     .getMethod("open", String.class)
@@ -126,9 +126,9 @@ final class PostgresOpeningTest {
         }
     }
 
-    /** As in a container that has the driver for all its programs. */
+    /** This happens in a container that provides one driver for all its applications. */
     @Test
-    void aDriverThatKnowsNoClassOfOursTakesSocketsOfItsOwn() throws Exception {
+    void aDriverThatCannotLoadOurClassesUsesItsOwnSockets() throws Exception {
         try (URLClassLoader drivers = loader(true, ClassLoader.getPlatformClassLoader());
                 URLClassLoader program = loader(false, drivers)) {
             Object locker = program.loadClass("io.locker.Locker")
@@ -152,12 +152,12 @@ final class PostgresOpeningTest {
         return new URLClassLoader(urls.toArray(URL[]::new), parent);
     }
 
-    /** The first client makes the tables, if it may. */
+    /** The first client creates the tables, if it has the privilege. */
     @Nested
     class TheTables {
 
         @Test
-        void areMadeOnceByManyClientsAtOnce() throws Exception {
+        void concurrentClientsCreateTheTablesOnce() throws Exception {
             int clients = 6;
             ExecutorService threads = Executors.newFixedThreadPool(clients);
             try {
@@ -175,7 +175,7 @@ final class PostgresOpeningTest {
                         IntStream.range(0, clients).mapToObj(i -> client).toList())) {
                     sizes.add(future.get());
                 }
-                // Each sees its own claim; who posts at the same time need not see the others'.
+                // Each client sees its own claim, but not necessarily those posted concurrently.
                 assertThat(sizes).doesNotContain(0);
                 try (StoreBackend store = testSchema.open()) {
                     assertThat(store.read(NAME).inbox()).hasSize(clients);
@@ -186,7 +186,7 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void ofAnotherVersionAreRefused() {
+        void tablesOfAnotherVersionAreRefused() {
             testSchema.open().close();
             testSchema.run("update SCHEMA.locker_schema set version = 99");
 
@@ -197,7 +197,7 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void thatWerePartlyDroppedAreReportedWithARemedy() {
+        void partlyDroppedTablesAreReportedWithARemedy() {
             try (StoreBackend store = testSchema.openWithQuietPeriod(Duration.ZERO)) {
                 testSchema.run("drop table SCHEMA.locker_lock");
 
@@ -210,7 +210,7 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void areNotMadeWithoutTheRight() {
+        void tablesAreNotCreatedWithoutThePrivilege() {
             try (User user = new User("")) {
                 assertThatThrownBy(() -> PostgresTestSchema.open(user.address(), TIMEOUT))
                         .isInstanceOf(NotPermittedException.class)
@@ -221,7 +221,7 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void areMadeByTheScriptForUsersWithItsGrants() {
+        void theScriptCreatesTablesForUsersWithItsGrants() {
             testSchema.run(
                     PostgresOptions.defaults().withSchema(testSchema.schema()).script());
             try (User user = new User("grant usage on schema SCHEMA to %1$s;"
@@ -233,7 +233,7 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void areNotUsedWithoutTheRight() {
+        void tablesAreNotUsedWithoutThePrivilege() {
             testSchema.open().close();
             try (User user = new User("")) {
                 assertFails(
@@ -251,7 +251,7 @@ final class PostgresOpeningTest {
         }
 
         @Test
-        void areMadeInASchemaThatSomebodyElseMade() {
+        void tablesAreCreatedInAnExistingSchema() {
             testSchema.run("create schema SCHEMA");
             try (User user = new User("grant usage, create on schema SCHEMA to %1$s");
                     StoreBackend store = PostgresTestSchema.open(user.address(), TIMEOUT)) {
@@ -283,7 +283,7 @@ final class PostgresOpeningTest {
     }
 
     @Test
-    void whatABackendCanDoIsNoMoreThanItPromises() {
+    void aBackendDeclaresExactlyItsCapabilities() {
         try (StoreBackend store = testSchema.open();
                 StoreBackend deaf = PostgresTestSchema.open(testSchema.address("listen=false"), TIMEOUT)) {
             PostgresTestSchema.requirePush(store.capabilities());

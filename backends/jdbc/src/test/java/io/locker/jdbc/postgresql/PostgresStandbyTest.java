@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
-/** What is believed of a standby, and of a primary whose standby has not confirmed. */
+/** Tests which responses are trusted from a standby, and from a primary whose standby has not confirmed a write. */
 @Tag("one-java")
 @Tag("ci")
 final class PostgresStandbyTest {
@@ -66,10 +66,10 @@ final class PostgresStandbyTest {
         return store.compareAndSet(new Swap(NAME, expected, document, Taken.NOTHING, Set.of()));
     }
 
-    /** Connections lead to a standby, as through an address that somebody else points to the primary. */
+    /** Connections reach a standby, as with an address that an external tool is supposed to point at the primary. */
     @Nested
     class Answers {
-        /** To whom the next connections lead; the last one to all that follow. */
+        /** The servers that the next connections reach; the last one gets all further connections. */
         private final Deque<TestServer> next = new ConcurrentLinkedDeque<>(List.of(primary));
 
         @SuppressWarnings("serial")
@@ -107,7 +107,7 @@ final class PostgresStandbyTest {
         }
 
         @Test
-        void ofAStandbyAreNoneAlsoWhereNothingWasToBeChanged() {
+        void aStandbysResponseIsRejectedEvenIfNothingWouldChange() {
             try (StoreBackend store = open()) {
                 long revision = swap(store, 0, "held").record().revision();
                 awaitStandby();
@@ -127,7 +127,7 @@ final class PostgresStandbyTest {
         }
 
         @Test
-        void areLookedForAtThePrimaryAfterAStandbyWasAsked() {
+        void aRequestThatReachedAStandbyIsRepeatedAtThePrimary() {
             try (StoreBackend store = open()) {
                 long revision = swap(store, 0, "held").record().revision();
                 awaitStandby();
@@ -142,7 +142,7 @@ final class PostgresStandbyTest {
         }
     }
 
-    /** A commit waits for the standby, and somebody ends the wait. */
+    /** A commit waits for the standby, and the wait is cancelled. */
     @Nested
     class EndedWaits {
 
@@ -163,7 +163,8 @@ final class PostgresStandbyTest {
         }
 
         /**
-         * Ends all waits for the standby, by {@code pg_cancel_backend} or another call, until something has its answer.
+         * Cancels all waits for the standby, with {@code pg_cancel_backend} or another function, until the request
+         * completes.
          */
         private <T> Future<T> endWaits(String call, Future<T> asked) {
             Await.until("the wait is ended", () -> {
@@ -174,7 +175,7 @@ final class PostgresStandbyTest {
         }
 
         @Test
-        void cannotReachAWaiterThroughItsWakeUp() {
+        void aWakeUpCarriesNoRecordThatTheStandbyMayLack() {
             try (StoreBackend store = testSchema.open()) {
                 PostgresTestSchema.requirePush(store.capabilities());
                 WakeRecorder woken = new WakeRecorder();
@@ -197,7 +198,7 @@ final class PostgresStandbyTest {
 
                 assertThatThrownBy(() -> Await.get(endWaits(call, waits)))
                         .hasCauseInstanceOf(OutcomeUnknownException.class);
-                // It is there for all to see, and a promotion would take it back.
+                // The write is visible to all, but a promotion would undo it.
                 assertThat(testSchema.look("select document from SCHEMA.locker_lock"))
                         .containsExactly("next");
                 assertThatThrownBy(() -> other.read(NAME)).isInstanceOf(BackendUnavailableException.class);
@@ -212,22 +213,22 @@ final class PostgresStandbyTest {
         }
 
         @Test
-        void leaveTheOutcomeOpen() throws Exception {
+        void aCancelledWaitLeavesTheOutcomeUnknown() throws Exception {
             assertUnknownAfter("pg_cancel_backend");
         }
 
         @Test
-        void leaveTheOutcomeOpenWhereNoWarningsAreWanted() throws Exception {
+        void aCancelledWaitIsDetectedEvenIfWarningsAreSuppressed() throws Exception {
             assertUnknownAfter("pg_cancel_backend", "options=-c%20client_min_messages=error");
         }
 
         @Test
-        void leaveTheOutcomeOpenWhereTheConnectionIsEndedToo() throws Exception {
+        void aWaitEndedWithItsConnectionLeavesTheOutcomeUnknown() throws Exception {
             assertUnknownAfter("pg_terminate_backend");
         }
 
         @Test
-        void openNoSession() throws Exception {
+        void aCancelledWaitOpensNoSession() throws Exception {
             try (StoreBackend store = testSchema.open()) {
                 standby.freeze();
                 Future<?> opens = threads.submit(
@@ -239,7 +240,7 @@ final class PostgresStandbyTest {
         }
 
         @Test
-        void grantNothing() throws Exception {
+        void aCancelledWaitGrantsNothing() throws Exception {
             try (Locker locker = Locker.open(testSchema.address())) {
                 locker.lock("warm").acquire().release();
                 standby.freeze();
@@ -261,7 +262,7 @@ final class PostgresStandbyTest {
         }
 
         @Test
-        void areNotMadeByReadingWhatIsKnown() {
+        void readingAKnownRevisionDoesNotWaitForTheStandby() {
             try (StoreBackend store = PostgresTestSchema.open(testSchema.address(), SHORT)) {
                 long revision = swap(store, 0, "held").record().revision();
                 standby.freeze();

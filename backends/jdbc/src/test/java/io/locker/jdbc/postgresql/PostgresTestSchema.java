@@ -26,9 +26,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.postgresql.Driver;
 
-/** A schema of its own in a database, for one test: the address, and a look behind the scenes. */
+/** One test's own schema in a database, with its address and direct access to its tables. */
 final class PostgresTestSchema implements AutoCloseable {
-    /** Times that do not run out by accident. */
+    /** Options with timeouts that are too long to expire by accident. */
     static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Await.SOON);
 
@@ -50,18 +50,18 @@ final class PostgresTestSchema implements AutoCloseable {
         schema = "locker_test_" + ProcessHandle.current().pid() + "_" + NUMBERS.incrementAndGet();
     }
 
-    /** A place on the server that all tests share. */
+    /** Returns a new schema on the server that all tests share. */
     static PostgresTestSchema shared() {
         return new PostgresTestSchema(
                 TestServers.shared(PostgresLaunchConfig.PLAIN).url());
     }
 
-    /** A place on a server. */
+    /** Returns a new schema on a server. */
     static PostgresTestSchema on(TestServer server) {
         return new PostgresTestSchema(server.url());
     }
 
-    /** A place that others may have used before, for tests that leave the tables as they are; it is empty. */
+    /** Returns an empty schema that other tests may have used, for tests that do not alter the tables. */
     static PostgresTestSchema usedAgainOn(TestServer server) {
         PostgresTestSchema used = USED.poll();
         while (used != null && !used.server.equals(server.url())) {
@@ -70,7 +70,7 @@ final class PostgresTestSchema implements AutoCloseable {
         return used == null ? new PostgresTestSchema(server.url(), true) : used;
     }
 
-    /** A place at an address without parameters. */
+    /** Returns a new schema at an address without parameters. */
     static PostgresTestSchema at(String url) {
         return new PostgresTestSchema(url);
     }
@@ -79,12 +79,12 @@ final class PostgresTestSchema implements AutoCloseable {
         return schema;
     }
 
-    /** The address of the place, with more parameters. */
+    /** Returns the schema's address, with additional parameters. */
     String address(String... parameters) {
         return server + "?schema=" + schema + (parameters.length == 0 ? "" : "&" + String.join("&", parameters));
     }
 
-    /** The address of the same place through another server. */
+    /** Returns the address of the same schema through another server. */
     String addressThrough(TestServer other, String... parameters) {
         return other.url() + address(parameters).substring(server.length());
     }
@@ -105,17 +105,17 @@ final class PostgresTestSchema implements AutoCloseable {
         return (StoreBackend) new PostgresBackendProvider().open(request);
     }
 
-    /** A connection behind the scenes. */
+    /** Opens a direct connection that bypasses Locker. */
     Connection connect() throws SQLException {
         return connect(server);
     }
 
     static Connection connect(String url) throws SQLException {
-        String rest = url.substring("postgresql://".length());
-        int at = rest.indexOf('@');
+        String afterScheme = url.substring("postgresql://".length());
+        int at = afterScheme.indexOf('@');
         Properties properties = new Properties();
-        properties.setProperty("user", at < 0 ? "postgres" : rest.substring(0, at));
-        Connection connection = new Driver().connect("jdbc:postgresql://" + rest.substring(at + 1), properties);
+        properties.setProperty("user", at < 0 ? "postgres" : afterScheme.substring(0, at));
+        Connection connection = new Driver().connect("jdbc:postgresql://" + afterScheme.substring(at + 1), properties);
         if (connection == null) {
             throw new IllegalArgumentException("The driver does not know the URL. url=" + url);
         }
@@ -149,7 +149,7 @@ final class PostgresTestSchema implements AutoCloseable {
         }
     }
 
-    /** From now on notes for each change of a document with which {@code synchronous_commit} it is committed. */
+    /** Starts recording the value of {@code synchronous_commit} with which each change of a document is committed. */
     void noteCommits() {
         run(
                 "create table SCHEMA.commits (place serial, what text)",
@@ -164,7 +164,7 @@ final class PostgresTestSchema implements AutoCloseable {
         return look("select what from SCHEMA.commits order by place");
     }
 
-    /** What the tables have, but for the rows that are always there. */
+    /** Returns the rows of all tables, except the permanent ones. */
     List<String> rows() {
         if (look("select to_regclass('SCHEMA.locker_lock')::text").contains(null)) {
             return List.of();
@@ -185,7 +185,7 @@ final class PostgresTestSchema implements AutoCloseable {
         run("set client_min_messages = warning; drop schema if exists SCHEMA cascade");
     }
 
-    /** Somebody's transaction that keeps the turn of a lock, so that requests wait for it. */
+    /** A transaction that holds a lock's advisory lock, so that requests for that lock wait. */
     static final class BlockingTransaction implements AutoCloseable {
         private final PostgresTestSchema testSchema;
         private final Connection connection;
@@ -201,7 +201,7 @@ final class PostgresTestSchema implements AutoCloseable {
             }
         }
 
-        /** Does something meanwhile that does not have to ask about the turn. */
+        /** Runs work while such a transaction is open. */
         static void during(PostgresTestSchema testSchema, LockName name, Runnable work) throws SQLException {
             try (BlockingTransaction turn = new BlockingTransaction(testSchema, name)) {
                 work.run();
@@ -213,9 +213,7 @@ final class PostgresTestSchema implements AutoCloseable {
             onRequest("pid");
         }
 
-        /**
-         * Waits for a request that waits, and does something to it at the server, as {@code pg_cancel_backend(pid)}.
-         */
+        /** Waits for a blocked request, and applies a server function to it, such as {@code pg_cancel_backend(pid)}. */
         void onRequest(String call) {
             Await.until(
                     "a request waits",
@@ -225,7 +223,7 @@ final class PostgresTestSchema implements AutoCloseable {
                             .isEmpty());
         }
 
-        /** Lets the others have it. */
+        /** Ends the transaction, which unblocks the requests. */
         @Override
         public void close() throws SQLException {
             connection.close();
