@@ -34,7 +34,7 @@ final class MysqlAddressTest {
         String tuning =
                 "?cachePrepStmts=true&prepStmtCacheSize=250&prepStmtCacheSqlLimit=2048&useLocalSessionState=true"
                         + "&cacheResultSetMetadata=true&cacheServerConfiguration=true&elideSetAutoCommits=true"
-                        + "&maintainTimeStats=false&tinyInt1isBit=false&tcpKeepAlive=true&useBulkStmts=true&autocommit=false";
+                        + "&maintainTimeStats=false&tinyInt1isBit=false&tcpKeepAlive=true&autocommit=false";
 
         assertThat(parse("mysql://h/d" + tuning).properties())
                 .isEqualTo(parse("mysql://h/d").properties());
