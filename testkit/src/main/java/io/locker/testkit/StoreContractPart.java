@@ -1,6 +1,7 @@
 package io.locker.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.api.LockName;
 import io.locker.spi.LockRecord;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 /** A store for each test, with one client, and short words for what the tests do with it. */
 abstract class StoreContractPart {
     static final LockName NAME = new LockName("orders/42");
+
+    private static final int LARGE_RECORD = 4_096;
 
     private final List<StoreBackend> clients = new ArrayList<>();
 
@@ -59,6 +62,17 @@ abstract class StoreContractPart {
         StoreBackend client = subject().open();
         clients.add(client);
         return client;
+    }
+
+    /** Skips the test unless the store is fast enough for hundreds of writes. */
+    final void requiresManyWrites() {
+        assumeTrue(subject().supportsManyWrites(), "The test needs more writes than the store can handle.");
+    }
+
+    /** Skips the test if the store declares that its records are small. */
+    final void requiresLargeRecords() {
+        int limit = store().capabilities().maxDocument();
+        assumeTrue(limit >= LARGE_RECORD, "The test needs larger records than the store has. maxDocument=" + limit);
     }
 
     static SwapResult swap(StoreBackend store, LockName name, long expected, @Nullable String document) {

@@ -216,6 +216,7 @@ abstract class StoreInboxTests extends StoreContractPart {
 
     @Test
     void manyRequestsAreTakenAtOnce() {
+        requiresLargeRecords();
         List<String> many =
                 IntStream.range(0, 1_000).mapToObj(i -> "claim " + i).toList();
         LockRecord found = store().post(NAME, many, Set.of());
@@ -228,6 +229,7 @@ abstract class StoreInboxTests extends StoreContractPart {
 
     @Test
     void aRequestOfAnyTextIsKept() {
+        requiresLargeRecords();
         List<String> texts = new ArrayList<>(List.of("", "'; drop table x; --", "a\nb", "漢字 \ud83d\udd12"));
         texts.add("long".repeat(50_000));
 

@@ -61,6 +61,7 @@ abstract class StoreNameTests extends StoreContractPart {
 
     @Test
     void theLongestNamesAreKeptApart() {
+        requiresLargeRecords();
         LockName letters = new LockName("n".repeat(LockName.MAX_CHARACTERS - 1) + "a");
         LockName last = new LockName("n".repeat(LockName.MAX_CHARACTERS - 1) + "b");
         LockName bytes = new LockName("\ud83d\udd12".repeat(LockName.MAX_BYTES / 4));

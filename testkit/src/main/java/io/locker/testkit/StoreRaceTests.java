@@ -72,6 +72,7 @@ abstract class StoreRaceTests extends StoreContractPart {
 
     @Test
     void noIncrementIsLost() throws Exception {
+        requiresManyWrites();
         int each = 25;
         List<List<LockRecord>> written = atOnce(i -> () -> {
             List<LockRecord> mine = new ArrayList<>();
@@ -92,6 +93,7 @@ abstract class StoreRaceTests extends StoreContractPart {
 
     @Test
     void nothingThatIsPostedIsLostOrDoubled() throws Exception {
+        requiresManyWrites();
         int each = 30;
         AtomicInteger posting = new AtomicInteger(THREADS / 2);
         atOnce(i -> () -> {
@@ -123,6 +125,7 @@ abstract class StoreRaceTests extends StoreContractPart {
 
     @Test
     void aPostAndASwapNeverMissEachOther() throws Exception {
+        requiresManyWrites();
         for (int round = 0; round < 60; round++) {
             LockRecord held = write(store(), NAME, "held");
             CyclicBarrier start = new CyclicBarrier(2);
@@ -140,6 +143,7 @@ abstract class StoreRaceTests extends StoreContractPart {
 
     @Test
     void revisionsGrowThroughConcurrentRemoval() throws Exception {
+        requiresManyWrites();
         int each = 20;
         List<List<Long>> revisions = atOnce(i -> () -> {
             List<Long> mine = new ArrayList<>();

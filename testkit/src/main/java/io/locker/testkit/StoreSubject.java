@@ -24,6 +24,16 @@ public interface StoreSubject extends AutoCloseable {
      */
     void pass(Duration time);
 
+    /**
+     * Returns whether the store can handle hundreds of writes within a few seconds. If not, the tests that need so many
+     * are skipped.
+     *
+     * @return true, unless overridden
+     */
+    default boolean supportsManyWrites() {
+        return true;
+    }
+
     /** Removes the store. */
     @Override
     void close();

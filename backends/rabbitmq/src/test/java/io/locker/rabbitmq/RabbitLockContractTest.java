@@ -5,7 +5,7 @@ import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
 import org.junit.jupiter.api.Tag;
 
-/** What is promised about locks, as far as this backend can break it. */
+/** The lock contract on RabbitMQ. */
 @RunsReducedContract
 @Tag("ci")
 final class RabbitLockContractTest extends LockContract {

@@ -4,7 +4,7 @@ import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
 
-/** What is promised about locks, as far as this backend can break it. */
+/** The lock contract on Redis. */
 @RunsReducedContract
 final class RedisLockContractTest extends LockContract {
 

@@ -5,9 +5,9 @@ import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
 import org.junit.jupiter.api.Tag;
 
-/** What is promised about locks, as far as this backend can break it. */
+/** The lock contract on ZooKeeper. */
 @RunsReducedContract
-@Tag("slow")
+@Tag("ci")
 final class ZooKeeperLockContractTest extends LockContract {
     @Override
     protected LockSubject newSubject() {

@@ -107,6 +107,7 @@ abstract class AsyncReleaseContract extends ContractPart {
 
     @Test
     void chainsOfFuturesTakeAndGiveBackManyLocks() throws Exception {
+        fixture().requiresManyWrites();
         Client client = fixture().client("a");
         List<CompletableFuture<Long>> chains = new ArrayList<>();
         for (int i = 0; i < MANY; i++) {

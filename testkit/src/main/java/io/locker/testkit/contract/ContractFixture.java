@@ -101,6 +101,11 @@ final class ContractFixture {
                 "The test applies only to backends without this capability. capability=" + capability);
     }
 
+    /** Skips the test unless the backend is fast enough for hundreds of writes. */
+    void requiresManyWrites() {
+        assumeTrue(subject.supportsManyWrites(), "The test needs more writes than the backend can handle.");
+    }
+
     /** Skips the test unless the subject can do all of this harm. */
     void requires(Fault... needed) {
         for (Fault fault : needed) {

@@ -27,10 +27,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** One leader at a time: who leads, how that ends, and who is told. */
 abstract class ElectionContract extends ContractPart {
+
+    @BeforeEach
+    void needsAQueue() {
+        fixture().requires(Capability.FIFO);
+    }
 
     private Election electionOf(Client client) {
         return client.locker().election(fixture().name());

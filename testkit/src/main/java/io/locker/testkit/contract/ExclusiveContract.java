@@ -179,6 +179,7 @@ abstract class ExclusiveContract extends ContractPart {
     @Test
     @DetectsKnownFault("U6")
     void virtualThreadsHoldLikeAnyOther() throws Exception {
+        fixture().requiresManyWrites();
         ThreadFactory virtual = virtualThreads();
         DistributedLock lock = lockOf(fixture().client("a"));
         int[] counter = {0};
@@ -217,6 +218,7 @@ abstract class ExclusiveContract extends ContractPart {
 
     @Test
     void whatWasDoneBeforeAReleaseIsSeenByTheNext() throws Exception {
+        fixture().requiresManyWrites();
         DistributedLock lock = lockOf(fixture().client("a"));
         int[] counter = {0};
         List<CompletableFuture<Integer>> threads = new ArrayList<>();

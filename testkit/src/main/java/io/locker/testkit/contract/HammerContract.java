@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -44,6 +45,11 @@ abstract class HammerContract extends ContractPart {
     @TempDir
     private Path folder;
 
+    @BeforeEach
+    void needsManyWrites() {
+        fixture().requiresManyWrites();
+    }
+
     @AfterEach
     void stopAll() {
         started.forEach(LockTakerProcess::close);
@@ -65,6 +71,7 @@ abstract class HammerContract extends ContractPart {
     }
 
     @Test
+    @Tag("ci")
     @Timeout(120)
     @DetectsKnownFault("C5")
     void ticketsOfManyProcessesAreServedInOrder(TestReporter reporter) throws Exception {

@@ -360,6 +360,7 @@ abstract class JucLockContract extends ContractPart {
 
     @Test
     void manyThreadsCountWithoutLosingAny() throws Exception {
+        fixture().requiresManyWrites();
         List<Lock> views = List.of(view("a"), view("b"));
         int[] counter = {0};
         List<CompletableFuture<Integer>> threads = new ArrayList<>();

@@ -222,6 +222,7 @@ abstract class LeaseContract extends ContractPart {
     @Test
     @DetectsKnownFault("U15")
     void manyHoldsCostOneHeartbeat() throws Exception {
+        fixture().requiresManyWrites();
         fixture().requires(Fault.COUNTED_CALLS);
         Client client = fixture().client("a", SHORT_LEASE.multipliedBy(2));
         List<Hold> holds = new ArrayList<>();

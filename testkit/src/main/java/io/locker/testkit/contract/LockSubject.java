@@ -46,6 +46,16 @@ public interface LockSubject extends AutoCloseable {
      */
     Optional<List<String>> leftovers();
 
+    /**
+     * Returns whether the backend can handle hundreds of writes within a few seconds. If not, the tests that need so
+     * many are skipped.
+     *
+     * @return true, unless overridden
+     */
+    default boolean supportsManyWrites() {
+        return true;
+    }
+
     /** Disposes of the backend and all its data. */
     @Override
     void close();

@@ -14,6 +14,7 @@ import io.locker.api.MergeOptions;
 import io.locker.api.MergePoint;
 import io.locker.api.MergedOperation;
 import io.locker.api.OperationFailedException;
+import io.locker.spi.Capability;
 import io.locker.testkit.Await;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
@@ -30,11 +31,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadFactory;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Whoever has the turn does the work of all that wait, each gets his own result, and nothing is lost. */
 abstract class MergeContract extends ContractPart {
     private final MergedSum sum = new MergedSum();
+
+    @BeforeEach
+    void needsAQueue() {
+        fixture().requires(Capability.FIFO);
+    }
 
     private MergePoint<Integer, Integer> point(Client client, MergePoint.Worker<Integer, Integer> worker) {
         return client.locker().mergePoint(fixture().name(), MergedSum.NUMBERS, worker);

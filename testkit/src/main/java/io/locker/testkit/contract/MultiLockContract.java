@@ -83,6 +83,7 @@ abstract class MultiLockContract extends ContractPart {
 
     @Test
     void aCircleOfTwoClientsIsFoundOrEndsAtTheDeadline() throws Exception {
+        fixture().requires(Capability.FIFO);
         Client x = fixture().client("x");
         Client y = fixture().client("y");
         AcquireOptions patient = within(Await.EVENTUALLY).actor("request 1");
@@ -161,6 +162,7 @@ abstract class MultiLockContract extends ContractPart {
     @Test
     @DetectsKnownFault("U20")
     void aCircleWithinOneClientIsFoundEverywhere() throws Exception {
+        fixture().requires(Capability.FIFO);
         Client client = fixture().client("x");
         AcquireOptions first = within(Await.SOON).actor("request 1");
         AcquireOptions second = within(Await.SOON).actor("request 2");
@@ -195,6 +197,7 @@ abstract class MultiLockContract extends ContractPart {
     @Test
     @DetectsKnownFault({"E5", "F3"})
     void anInterruptLeavesNothing() throws Exception {
+        fixture().requires(Capability.FIFO);
         Client client = fixture().client("x");
         Hold taken = take(client.lock(b()));
         Client other = fixture().client("y");
@@ -213,6 +216,7 @@ abstract class MultiLockContract extends ContractPart {
     @Test
     @DetectsKnownFault("U20")
     void ordersThatCrossNeverBlockEachOther() throws Exception {
+        fixture().requiresManyWrites();
         List<CompletableFuture<Integer>> workers = new ArrayList<>();
         int[] inside = {0};
         for (String who : List.of("x", "y")) {

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +25,11 @@ abstract class ProcessContract extends ContractPart {
 
     @TempDir
     private Path folder;
+
+    @BeforeEach
+    void needsAQueue() {
+        fixture().requires(Capability.FIFO);
+    }
 
     @AfterEach
     void stopAll() {
@@ -54,6 +61,7 @@ abstract class ProcessContract extends ContractPart {
     }
 
     @Test
+    @Tag("ci")
     void twoProcessesTakeTurns() {
         LockTakerProcess one = process("one", ContractFixture.LONG_LEASE);
         LockTakerProcess other = process("other", ContractFixture.LONG_LEASE);

@@ -296,6 +296,7 @@ abstract class RetryContract extends ContractPart {
     @Test
     @DetectsKnownFault("C2")
     void aWaiterThatWasCutOffForAMomentKeepsItsPlace() throws Exception {
+        fixture().requires(Capability.FIFO);
         fixture().requires(Fault.CUT_OFF);
         Hold hold = take(fixture().client("a"));
         Client waiter = fixture().client("b");
@@ -396,6 +397,7 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     void aTicketHasAFreeLockThoughTheAnswerIsLate() throws Exception {
+        fixture().requires(Capability.FIFO);
         Client client = slow("a");
 
         Ticket ticket = lockOf(client).takeTicket(within(SHORT));

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /**
  * Marks a backend's contract test that runs only the {@link RunsOnEveryBackend} tests, because another backend of the
  * same kind (store, log or service) runs the full contract. The other tests cover the client and its protocol, which
- * all backends of the kind share. With {@code -Dtest.full=true}, all tests run.
+ * all backends of the kind share. Those that start processes are costly, and need {@code -Dtest.ci=true}. With
+ * {@code -Dtest.full=true}, all tests run.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -39,13 +40,20 @@ public @interface RunsReducedContract {
         @Override
         public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
             boolean runs = context.getTestMethod().isEmpty()
-                    || context.getTags().contains(RunsOnEveryBackend.TAG)
-                    || (context.getTags().contains(PROCESSES) && runsProcesses(context))
+                    || isInReducedContract(context)
                     || Boolean.getBoolean("test.full");
             return runs
                     ? ConditionEvaluationResult.enabled("The test is enabled for this backend.")
                     : ConditionEvaluationResult.disabled(
                             "Another backend of this kind runs the test; use -Pfull to run it here.");
+        }
+
+        private static boolean isInReducedContract(ExtensionContext context) {
+            boolean everywhere = context.getTags().contains(RunsOnEveryBackend.TAG);
+            if (context.getTags().contains(PROCESSES)) {
+                return runsProcesses(context) || (everywhere && Boolean.getBoolean("test.ci"));
+            }
+            return everywhere;
         }
 
         private static boolean runsProcesses(ExtensionContext context) {

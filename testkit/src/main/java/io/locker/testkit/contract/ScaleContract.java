@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -39,6 +40,11 @@ abstract class ScaleContract extends ContractPart {
 
     /** A store lets one claim wait for each so many characters of its largest document. */
     private static final int CHARACTERS_PER_WAITER = 200;
+
+    @BeforeEach
+    void needsManyWrites() {
+        fixture().requiresManyWrites();
+    }
 
     @Test
     @Timeout(240)

@@ -6,6 +6,7 @@ import io.locker.api.OwnedShard;
 import io.locker.api.ShardGroup;
 import io.locker.api.ShardListener;
 import io.locker.api.ShardMember;
+import io.locker.spi.Capability;
 import io.locker.testkit.Await;
 import io.locker.testkit.contract.LockSubject.Client;
 import java.util.List;
@@ -14,12 +15,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Shards are spread evenly, and move no more than necessary. */
 abstract class ShardContract extends ContractPart {
     private final Set<String> running = ConcurrentHashMap.newKeySet();
     private final List<Boolean> startedAlone = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void needsAQueue() {
+        fixture().requires(Capability.FIFO);
+    }
 
     private ShardGroup groupOf(Client client) {
         return client.locker().shards(fixture().name(), 7);

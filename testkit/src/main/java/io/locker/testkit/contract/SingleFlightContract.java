@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.OperationFailedException;
 import io.locker.api.SingleFlight;
+import io.locker.spi.Capability;
 import io.locker.testkit.Await;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.fault.Fault;
@@ -15,12 +16,18 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** One client computes for all who ask meanwhile, and another takes over if it is lost. */
 abstract class SingleFlightContract extends ContractPart {
     private final AtomicInteger computations = new AtomicInteger();
     private final CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+
+    @BeforeEach
+    void needsAQueue() {
+        fixture().requires(Capability.FIFO);
+    }
 
     private SingleFlight<String> flight(Client client) {
         return client.locker().singleFlight(fixture().name());

@@ -9,6 +9,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.Release;
 import io.locker.api.Ticket;
+import io.locker.spi.Capability;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.contract.LockSubject.Client;
@@ -19,10 +20,16 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Drawing a number and coming back for one's turn. */
 abstract class TicketContract extends ContractPart {
+
+    @BeforeEach
+    void needsAQueue() {
+        fixture().requires(Capability.FIFO);
+    }
 
     private Ticket draw(Client client) {
         return lockOf(client).takeTicket();

@@ -199,6 +199,7 @@ abstract class WaitingContract extends ContractPart {
     @Test
     @DetectsKnownFault("E3")
     void aGrantThatMeetsACancelIsReleased() throws Exception {
+        fixture().requiresManyWrites();
         Client holder = fixture().client("a");
         Client waiter = fixture().client("b");
         for (int round = 0; round < 40; round++) {
@@ -290,6 +291,7 @@ abstract class WaitingContract extends ContractPart {
     @RunsOnEveryBackend
     @DetectsKnownFault("C7")
     void aClientHandsOnOnlyAFewTimesBeforeOthersHaveTheirTurn() throws Exception {
+        fixture().requires(Capability.FIFO);
         Client busy = fixture().client("a");
         AtomicInteger turns = new AtomicInteger();
         AtomicBoolean end = new AtomicBoolean();
@@ -335,6 +337,7 @@ abstract class WaitingContract extends ContractPart {
     @RunsOnEveryBackend
     @DetectsKnownFault("C7")
     void amongManyWhoAskAllTheTimeNobodyStarves() throws Exception {
+        fixture().requires(Capability.FIFO);
         List<CompletableFuture<Integer>> busy = new ArrayList<>();
         // A head start on a kept lock would count thousands of turns for which nobody waited.
         LockerOptions plain =

@@ -6,7 +6,7 @@ import io.locker.testkit.contract.RunsReducedContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is promised about locks, as far as this backend can break it. */
+/** The lock contract on a file. */
 @RunsReducedContract(withProcesses = true)
 final class FileLockContractTest extends LockContract {
     @TempDir

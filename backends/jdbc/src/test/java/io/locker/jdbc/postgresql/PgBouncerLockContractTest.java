@@ -2,14 +2,16 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
+import io.locker.testkit.contract.RunsReducedContract;
 import io.locker.testkit.server.PgBouncerLaunchConfig;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import org.junit.jupiter.api.Tag;
 
-/** Every lock behind PgBouncer in transaction mode, where all clients share a few connections to the server. */
-@Tag("slow")
+/** The lock contract behind PgBouncer in transaction mode, where all clients share a few connections to the server. */
+@RunsReducedContract
+@Tag("ci")
 final class PgBouncerLockContractTest extends LockContract {
     private static final int CONNECTIONS = 4;
 

@@ -6,7 +6,7 @@ import io.locker.testkit.contract.RunsReducedContract;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServers;
 
-/** What is promised about locks, as far as this backend can break it. */
+/** The lock contract on PostgreSQL. */
 @RunsReducedContract
 final class PostgresLockContractTest extends LockContract {
 
