@@ -112,13 +112,22 @@
     <doclint.packages>io.locker,io.locker.api,io.locker.spi</doclint.packages>
 
     <test.excludedGroups>ci,slow</test.excludedGroups>
+    <test.ci>false</test.ci>
     <test.full>false</test.full>
     <!-- Seconds for all tests of one module. -->
     <test.timeout>1500</test.timeout>
     <!-- The most tests beside each other, for each core. Most of them wait for leases to end. ParallelTestThrottle in
       tests/support runs fewer while the processors are overloaded. -->
     <test.threadsPerCore>5</test.threadsPerCore>
-    <test.secondRuns>1</test.secondRuns>
+    <!-- Surefire reruns every failed test. Only a module whose tests have TestRerunPolicy of tests/support on their class
+      path may set this to 1. -->
+    <test.secondRuns>0</test.secondRuns>
+    <!-- A test is interrupted after test.methodTimeout. HungTestGuard ends the JVM after test.hangSeconds without
+      progress; 0 turns it off, for a debugger. Both must stay below the limit of .ci/watchdog in .ci/run. -->
+    <test.methodTimeout>5 m</test.methodTimeout>
+    <test.hangSeconds>360</test.hangSeconds>
+    <!-- Leaves out the two lines for each test class, unless -Dtest names the classes. -->
+    <test.quiet>true</test.quiet>
     <!-- The phase of tests tagged "alone", in a module that has some: they run after the others, one class at a time. -->
     <test.alone>none</test.alone>
     <!-- Tests run much code a few times, so it does not pay to optimize or to verify that code. Empty where
@@ -703,20 +712,23 @@
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <!-- Only those whose time ran out: see TestRerunPolicy in tests/support. -->
             <rerunFailingTestsCount>${test.secondRuns}</rerunFailingTestsCount>
+            <statelessTestsetInfoReporter>
+              <disable>${test.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <reuseForks>true</reuseForks>
             <argLine>-Xmx1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.args}</argLine>
             <excludedGroups>alone,${test.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
+              <test.ci>${test.ci}</test.ci>
               <test.full>${test.full}</test.full>
+              <test.hangSeconds>${test.hangSeconds}</test.hangSeconds>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/tests-logging.properties</java.util.logging.config.file>
             </systemPropertyVariables>
-            <!-- A test that hangs is told from a slow one: it fails with the stacks of all threads. -->
             <forkedProcessTimeoutInSeconds>${test.timeout}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
-                junit.jupiter.execution.timeout.default = 10 m
+                junit.jupiter.execution.timeout.default = ${test.methodTimeout}
                 junit.jupiter.execution.timeout.threaddump.enabled = true
                 junit.jupiter.extensions.autodetection.enabled = true
                 junit.jupiter.extensions.autodetection.include = io.locker.*
@@ -742,7 +754,7 @@
                 <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
                 <properties>
                   <configurationParameters>
-                    junit.jupiter.execution.timeout.default = 10 m
+                    junit.jupiter.execution.timeout.default = ${test.methodTimeout}
                     junit.jupiter.execution.timeout.threaddump.enabled = true
                     junit.jupiter.extensions.autodetection.enabled = true
                     junit.jupiter.extensions.autodetection.include = io.locker.*
@@ -801,6 +813,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.7.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -871,6 +888,8 @@
         <module>examples</module>
         <module>benchmarks</module>
         <module>build-support/house-rules</module>
+        <!-- Runs last: list a new module there, unless another module depends on it. -->
+        <module>build-support/summary</module>
       </modules>
     </profile>
     <profile>
@@ -1063,6 +1082,17 @@
       </build>
     </profile>
     <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.quiet>false</test.quiet>
+      </properties>
+    </profile>
+    <profile>
       <id>jdk-25</id>
       <activation>
         <jdk>[25,)</jdk>
@@ -1074,13 +1104,24 @@
       </properties>
     </profile>
     <profile>
+      <!-- Also the tests tagged "ci", and more repetitions. -->
+      <id>ci</id>
+      <properties>
+        <test.excludedGroups>slow</test.excludedGroups>
+        <test.ci>true</test.ci>
+      </properties>
+    </profile>
+    <profile>
       <!-- Also the tests tagged "ci" and "slow", and the whole contract on each backend. -->
       <id>full</id>
       <properties>
         <!-- A tag that no test has. An empty value would count as unset, and exclude the tests tagged "alone". -->
         <test.excludedGroups>none</test.excludedGroups>
+        <test.ci>true</test.ci>
         <test.full>true</test.full>
         <test.timeout>7200</test.timeout>
+        <test.methodTimeout>10 m</test.methodTimeout>
+        <test.hangSeconds>3900</test.hangSeconds>
         <test.jvm.compiler />
       </properties>
     </profile>

@@ -14,6 +14,7 @@
   <description>What the lock state machine and the backends cost.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.benchmarks</module.name>
     <doclint.packages>io.locker.benchmarks</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -14,6 +14,7 @@
   <description>The locker command.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.cli</module.name>
     <doclint.packages>io.locker.cli</doclint.packages>
     <!-- Each test starts some processes. -->

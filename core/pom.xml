@@ -15,8 +15,6 @@
 
   <properties>
     <module.name>io.locker.core</module.name>
-    <!-- Nothing here decides which tests may run a second time. -->
-    <test.secondRuns>0</test.secondRuns>
     <kotlin-annotation.version>2.2.21</kotlin-annotation.version>
   </properties>
 

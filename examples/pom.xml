@@ -14,6 +14,7 @@
   <description>The programs the documents quote.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.examples</module.name>
     <doclint.packages>io.locker.examples</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -14,6 +14,7 @@
   <description>Fencing token checks for protected resources: databases, Redis, HTTP services and files.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.guards</module.name>
     <doclint.packages>io.locker.guards,io.locker.guards.jdbc,io.locker.guards.redis,io.locker.guards.http,io.locker.guards.file</doclint.packages>
   </properties>

@@ -15,6 +15,7 @@
   <description>The parent POM of the framework integrations. The root POM lists the modules.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <doclint.packages>${module.name}</doclint.packages>
 
     <!-- The oldest Spring Boot that the starter supports, and the versions that go with it. -->

@@ -16,7 +16,6 @@
   <properties>
     <module.name>io.locker.testkit</module.name>
     <doclint.packages>io.locker.testkit</doclint.packages>
-    <test.secondRuns>0</test.secondRuns>
   </properties>
 
   <dependencies>

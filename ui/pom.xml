@@ -14,6 +14,7 @@
   <description>The web page for operators, and its model. Used by the command and the server.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.ui</module.name>
     <selenium.version>4.53.0</selenium.version>
   </properties>

@@ -15,6 +15,7 @@
   <description>The etcd backend and its guard.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.etcd</module.name>
     <doclint.packages>io.locker.etcd</doclint.packages>
     <proto.sources>${project.build.directory}/generated-sources/protobuf</proto.sources>

@@ -15,6 +15,7 @@
   <description>The backends for files (SQLite, the embedded default), PostgreSQL, MySQL and MariaDB.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.jdbc</module.name>
     <doclint.packages>io.locker.jdbc.file,io.locker.jdbc.postgresql,io.locker.jdbc.mysql</doclint.packages>
   </properties>

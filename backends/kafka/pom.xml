@@ -15,6 +15,7 @@
   <description>The Kafka backend, in which each lock's log is a partition of a topic.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <!-- Brokers compute much, above all when they start. -->
     <test.threadsPerCore>2</test.threadsPerCore>
     <module.name>io.locker.kafka</module.name>

@@ -15,6 +15,7 @@
   <description>The NIS backend, and the NIS map of locks.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.nis</module.name>
     <doclint.packages>io.locker.nis</doclint.packages>
     <!-- Each write to NIS starts several processes. -->

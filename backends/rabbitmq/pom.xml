@@ -15,6 +15,7 @@
   <description>The RabbitMQ backend, which uses a stream.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.rabbitmq</module.name>
     <doclint.packages>io.locker.rabbitmq</doclint.packages>
     <!-- They mostly wait for leases to end. In this order each process begins with a long class. -->

@@ -15,6 +15,7 @@
   <description>The backend for Redis and Valkey: standalone, with Sentinel, or in a cluster.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.redis</module.name>
     <doclint.packages>io.locker.redis</doclint.packages>
   </properties>

@@ -15,6 +15,7 @@
   <description>The backend for Locker's own lock server, with its dependencies shaded and relocated.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.remote</module.name>
     <hidden>io.locker.remote.shaded</hidden>
     <old>${project.build.directory}/old</old>

@@ -15,6 +15,7 @@
   <description>The backend for Locker's own lock server.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.remote</module.name>
     <doclint.packages>io.locker.remote</doclint.packages>
   </properties>

@@ -15,6 +15,7 @@
   <description>The ZooKeeper backend and its guard.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.zookeeper</module.name>
     <doclint.packages>io.locker.zookeeper</doclint.packages>
   </properties>

@@ -15,6 +15,7 @@
   <description>Tests of the sources and documents themselves.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.houserules</module.name>
     <doclint.packages>io.locker.houserules</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -16,6 +16,7 @@
   <description>Runs the contracts and the simulation against the core, in memory.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.coretests</module.name>
     <test.alone>test</test.alone>
     <!-- These tests mostly wait for leases, and start no servers. -->
@@ -40,6 +41,11 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -16,8 +16,6 @@
 
   <properties>
     <module.name>io.locker.fuzz</module.name>
-    <!-- Nothing here decides which tests may run a second time. -->
-    <test.secondRuns>0</test.secondRuns>
     <doclint.packages>io.locker.fuzz</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Tests only: there is nothing to install. -->
@@ -113,6 +111,7 @@
       <id>fuzz</id>
       <properties>
         <test.jvm.compiler />
+        <test.hangSeconds>0</test.hangSeconds>
       </properties>
       <build>
         <plugins>

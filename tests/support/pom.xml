@@ -15,6 +15,7 @@
   <description>What only this project's tests use: the simulator, server launchers and JUnit extensions.</description>
 
   <properties>
+    <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.testsupport</module.name>
     <doclint.packages>io.locker.testkit</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>

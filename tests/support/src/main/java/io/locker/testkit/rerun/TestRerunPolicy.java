@@ -1,50 +1,60 @@
 package io.locker.testkit.rerun;
 
-import io.locker.api.BackendUnavailableException;
-import io.locker.api.OutcomeUnknownException;
-import io.locker.testkit.Await;
 import io.locker.testkit.PauseMeter;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.UniqueId;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Limits the build's reruns of failed tests to a small number of tests that timed out. On a shared machine, a real
- * server can pause for longer than any test waits, which does not indicate a defect in a lock. A test that failed for
- * any other reason fails again without being run, because its assertions must hold in every run.
+ * Lets the build rerun a failed test only if it {@linkplain Timeouts timed out} while the machine was measurably
+ * stalled. Any other failed test fails again without being run.
  *
- * <p>Wherever this artifact is on the class path, JUnit registers this class as a listener, and also as an extension if
- * extension auto-detection is enabled. It has no effect unless a test is rerun.
+ * <p>JUnit registers this class as a listener, which records and prints failures, and as an extension, which refuses
+ * reruns.
  */
 public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCallback, BeforeEachCallback {
 
-    /** How many tests of a process may run twice although the machine went on: more of them are no accident. */
-    static final int AT_MOST = 3;
+    /** The total of the pauses during a test from which the machine counts as stalled. */
+    static final Duration MIN_STALL = Duration.ofSeconds(1);
 
-    private static final Duration NO_STAND_STILL = Duration.ofSeconds(1);
+    /** The failures that forbid a rerun. They are static, because the listener and the extension are two instances. */
+    private static final Map<UniqueId, Throwable> FINAL_FAILURES = new ConcurrentHashMap<>();
 
-    /** A check of an exception does not have that exception as its cause. It quotes it, with the stack. */
-    private static final Pattern QUOTED_TIMEOUT =
-            Pattern.compile("(BackendUnavailableException|OutcomeUnknownException|Await\\$OutOfTime): .*\\R\\s+at ");
+    private static final Map<String, Long> START_TIMES = new ConcurrentHashMap<>();
 
-    /** Why a test failed, and whether the machine stood still meanwhile. */
-    private record Failure(Throwable why, boolean stoodStill) {}
+    private final LongFunction<Duration> stallSince;
+    private final Consumer<String> console;
 
-    private static final Map<String, Failure> FAILED = new ConcurrentHashMap<>();
-    private static final AtomicInteger ALLOWED = new AtomicInteger();
-    private static final Map<String, Long> STARTED = new ConcurrentHashMap<>();
+    private static final class RerunRefused extends AssertionError {
+        private static final long serialVersionUID = 1L;
+
+        RerunRefused(Throwable failure) {
+            super("The test is not rerun, because its failure was not a timeout on a stalled machine.", failure);
+        }
+    }
 
     /** Creates the policy; called by {@link java.util.ServiceLoader}. */
-    public TestRerunPolicy() {}
+    public TestRerunPolicy() {
+        this(PauseMeter::since, text -> System.out.println(text));
+    }
+
+    TestRerunPolicy(LongFunction<Duration> stallSince, Consumer<String> console) {
+        this.stallSince = stallSince;
+        this.console = console;
+    }
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
@@ -53,74 +63,54 @@ public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCa
 
     @Override
     public void executionStarted(TestIdentifier test) {
-        STARTED.put(test.getUniqueId(), System.nanoTime());
+        START_TIMES.put(test.getUniqueId(), System.nanoTime());
     }
 
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-        Long started = STARTED.remove(test.getUniqueId());
-        result.getThrowable().ifPresent(why -> {
-            if (result.getStatus() == TestExecutionResult.Status.FAILED) {
-                long since = started == null ? System.nanoTime() : started;
-                Duration stoodStill = PauseMeter.since(since);
-                FAILED.putIfAbsent(test.getUniqueId(), new Failure(why, stoodStill.compareTo(NO_STAND_STILL) >= 0));
-                tell(test, why, since);
-            }
-        });
-    }
-
-    private static void tell(TestIdentifier test, Throwable why, long started) {
-        Duration took = Duration.ofNanos(System.nanoTime() - started);
-        System.out.println("A test failed. test=" + test.getUniqueId() + " took=" + took.toMillis()
-                + "ms machineStoodStill=" + PauseMeter.since(started).toMillis() + "ms timeRanOut="
-                + timeRanOut(why) + " why=" + why);
+        Long started = START_TIMES.remove(test.getUniqueId());
+        if (result.getStatus() != TestExecutionResult.Status.FAILED) {
+            return;
+        }
+        if (result.getThrowable().orElse(null) instanceof RerunRefused) {
+            return;
+        }
+        Throwable failure = result.getThrowable().orElseGet(AssertionError::new);
+        Duration stall = started == null ? Duration.ZERO : stallSince.apply(started);
+        boolean timedOut = Timeouts.isTimeout(failure);
+        StringWriter trace = new StringWriter();
+        failure.printStackTrace(new PrintWriter(trace));
+        console.accept("A test failed. test=" + test.getUniqueId() + " timedOut=" + timedOut + " machineStalled="
+                + stall.toMillis() + "ms" + System.lineSeparator() + trace);
+        if (!timedOut || stall.compareTo(MIN_STALL) < 0) {
+            FINAL_FAILURES.putIfAbsent(test.getUniqueIdObject(), failure);
+        }
     }
 
     @Override
     public void beforeAll(ExtensionContext context) {
-        decide(context);
+        refuseRerunOf(UniqueId.parse(context.getUniqueId())::equals);
     }
 
     @Override
     public void beforeEach(ExtensionContext context) {
-        // Pauses while the test waited for its start did it no harm.
-        STARTED.replace(context.getUniqueId(), System.nanoTime());
-        decide(context);
+        // A stall while the test waited for its turn did not affect it.
+        START_TIMES.replace(context.getUniqueId(), System.nanoTime());
+        UniqueId test = UniqueId.parse(context.getUniqueId());
+        // A dynamic test has no callback of its own, and neither has the source of a parameterized test.
+        refuseRerunOf(failed -> failed.hasPrefix(test) || test.hasPrefix(failed));
     }
 
-    private static void decide(ExtensionContext context) {
-        Failure failure = FAILED.get(context.getUniqueId());
-        if (failure == null) {
-            return;
-        }
-        Throwable why = failure.why();
-        if (!timeRanOut(why)) {
-            throw new AssertionError("The test is not rerun, because its failure was not a timeout.", why);
-        }
-        if (!failure.stoodStill() && ALLOWED.incrementAndGet() > AT_MOST) {
-            throw new AssertionError("Too many tests in this process timed out. atMost=" + AT_MOST, why);
-        }
-    }
-
-    /** Lets the tests of one class begin anew. Failures of other tests stay known, or they would run again. */
-    static void forget(Class<?> tests) {
-        FAILED.keySet().removeIf(id -> id.contains(tests.getName()));
-        ALLOWED.set(0);
-    }
-
-    /** Whether a failure says only that something did not happen, or was not answered, in time. */
-    static boolean timeRanOut(Throwable failure) {
-        for (Throwable why = failure; why != null; why = why.getCause()) {
-            if (why instanceof Await.OutOfTime
-                    || why instanceof BackendUnavailableException
-                    || why instanceof OutcomeUnknownException
-                    || (why instanceof AssertionError
-                            && QUOTED_TIMEOUT
-                                    .matcher(String.valueOf(why.getMessage()))
-                                    .find())) {
-                return true;
+    private static void refuseRerunOf(Predicate<UniqueId> tests) {
+        FINAL_FAILURES.forEach((test, failure) -> {
+            if (tests.test(test)) {
+                throw new RerunRefused(failure);
             }
-        }
-        return false;
+        });
+    }
+
+    /** Forgets the failures of the tests in one class. */
+    static void forget(Class<?> tests) {
+        FINAL_FAILURES.keySet().removeIf(test -> test.toString().contains(tests.getName()));
     }
 }

@@ -1,4 +1,4 @@
-/** Tests that failed because time ran out, and may run once more. */
+/** Decides which failed tests the build may rerun. */
 @NullMarked
 package io.locker.testkit.rerun;
 

@@ -33,7 +33,9 @@ public final class SimulationReplay {
         Files.createDirectories(FILE.toAbsolutePath().getParent());
         Files.write(FILE, simulation.replay().trace());
         String report = simulation.report();
-        System.out.println(report + "\nWritten to " + simulation.kind().module() + "/" + FILE);
+        if (System.getProperty("locker.sim.seed") != null) {
+            System.out.println(report + "\nWritten to " + simulation.kind().module() + "/" + FILE);
+        }
 
         assertThat(simulation.run().isGood()).as(report).isTrue();
     }

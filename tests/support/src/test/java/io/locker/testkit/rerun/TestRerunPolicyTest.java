@@ -1,123 +1,118 @@
 package io.locker.testkit.rerun;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.OutcomeUnknownException;
 import io.locker.testkit.Await;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** Runs tests that fail at first, twice. */
-@Isolated
+/** Runs a test that fails once, and runs it again as Maven does. */
 final class TestRerunPolicyTest {
-    private static final AtomicInteger RUNS = new AtomicInteger();
+    private static final Duration STALLED = TestRerunPolicy.MIN_STALL;
+    private static final AtomicReference<@Nullable Throwable> PLANTED = new AtomicReference<>();
 
-    @BeforeEach
-    @AfterEach
-    void forget() {
-        TestRerunPolicy.forget(FailsAtFirst.class);
-        RUNS.set(0);
-    }
-
-    /** Fails when it runs first. Not found by the build, which takes no nested classes. */
-    static final class FailsAtFirst {
+    /** Throws the planted failure once. The build does not run nested classes. */
+    static final class FailsOnce {
         @Test
-        void waits() {
-            Await.until(Duration.ZERO, "the second run", FailsAtFirst::second);
-        }
-
-        @Test
-        void waitsForAFuture() throws Exception {
-            Await.get(second() ? CompletableFuture.completedFuture("") : new CompletableFuture<>(), Duration.ZERO);
-        }
-
-        @Test
-        void getsNoAnswer() {
-            if (!second()) {
-                throw new IllegalStateException(new BackendUnavailableException("Nobody answers.", null));
+        void plain() throws Throwable {
+            Throwable failure = PLANTED.getAndSet(null);
+            if (failure != null) {
+                throw failure;
             }
         }
 
-        @Test
-        void findsTwoHolders() {
-            assertThat(second()).as("alone").isTrue();
-        }
-
-        private static boolean second() {
-            return RUNS.incrementAndGet() > 1;
+        @TestFactory
+        DynamicTest dynamic() {
+            return dynamicTest("fails once", this::plain);
         }
     }
 
-    private static long failuresOf(String... methods) {
-        LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(Arrays.stream(methods)
-                        .map(method -> selectMethod(FailsAtFirst.class, method))
-                        .toList())
-                .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
-                .build();
+    @AfterEach
+    void forget() {
+        TestRerunPolicy.forget(FailsOnce.class);
+    }
+
+    private static boolean passes(String method, Duration stall) {
         SummaryGeneratingListener summary = new SummaryGeneratingListener();
-        LauncherFactory.create().execute(request, summary);
-        return summary.getSummary().getTestsFailedCount();
+        LauncherFactory.create(LauncherConfig.builder()
+                        .enableTestExecutionListenerAutoRegistration(false)
+                        .build())
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectMethod(FailsOnce.class, method))
+                                .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
+                                .build(),
+                        new TestRerunPolicy(since -> stall, text -> {}),
+                        summary);
+        return summary.getSummary().getTotalFailureCount() == 0;
+    }
+
+    private static boolean rerunPasses(String method, Throwable failure, Duration stall) {
+        PLANTED.set(failure);
+        assertThat(passes(method, stall)).isFalse();
+        return passes(method, stall);
+    }
+
+    static List<Throwable> timeouts() {
+        return List.of(
+                new Await.OutOfTime("Timed out waiting for a condition.", null),
+                new Await.OutOfTime("Timed out waiting for a future.", new TimeoutException()),
+                new OutcomeUnknownException("The backend did not respond in time.", null),
+                new IllegalStateException(new BackendUnavailableException("It failed.", new SocketTimeoutException())));
+    }
+
+    static List<Throwable> otherFailures() {
+        Throwable threadDied = new Await.OutOfTime("Timed out waiting for a condition.", null);
+        threadDied.addSuppressed(new AssertionError("Test threads failed.", new NullPointerException()));
+        return List.of(
+                new AssertionError("Two clients hold the lock."),
+                new BackendUnavailableException("It failed.", new NullPointerException()),
+                new OutcomeUnknownException("It failed.", new IllegalArgumentException("The document is damaged.")),
+                new BackendUnavailableException("It failed.", new ConnectException()),
+                new Await.OutOfTime("Timed out waiting for a condition.", new NullPointerException()),
+                new TimeoutException("hangs() timed out after 5 minutes"),
+                threadDied);
+    }
+
+    @ParameterizedTest
+    @MethodSource("timeouts")
+    void aTimeoutOnAStalledMachineIsRerun(Throwable failure) {
+        assertThat(rerunPasses("plain", failure, STALLED)).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("timeouts")
+    void aTimeoutWithoutAStallIsNotRerun(Throwable failure) {
+        assertThat(rerunPasses("plain", failure, STALLED.minusMillis(1))).isFalse();
+    }
+
+    @ParameterizedTest
+    @MethodSource("otherFailures")
+    void anotherFailureIsNotRerunEvenOnAStalledMachine(Throwable failure) {
+        assertThat(rerunPasses("plain", failure, STALLED)).isFalse();
     }
 
     @Test
-    void whoRanOutOfTimeMayRunAgain() {
-        for (String method : new String[] {"waits", "waitsForAFuture", "getsNoAnswer"}) {
-            RUNS.set(0);
-            assertThat(failuresOf(method)).as(method).isOne();
-            assertThat(failuresOf(method)).as(method).isZero();
-            assertThat(RUNS).as(method).hasValue(2);
-        }
-    }
-
-    @Test
-    void whatFailedOtherwiseFailsAgainUnseen() {
-        assertThat(failuresOf("findsTwoHolders")).isOne();
-        TestRerunPolicy.forget(String.class);
-        assertThat(failuresOf("findsTwoHolders")).isOne();
-        assertThat(RUNS).hasValue(1);
-    }
-
-    @Test
-    void aCheckThatMetATimeoutInsteadOfTheExpectedFailureRanOutOfTime() {
-        Throwable timeout = new BackendUnavailableException("Nobody answers.", null);
-
-        assertThat(List.<ThrowingCallable>of(
-                        () -> assertThat(timeout).hasMessageContaining("certificate"),
-                        () -> assertThat(timeout).hasStackTraceContaining("NOPERM"),
-                        () -> assertThat(timeout).isInstanceOf(IllegalStateException.class)))
-                .allMatch(check -> TestRerunPolicy.timeRanOut(catchThrowable(check)));
-    }
-
-    @Test
-    void aCheckThatExpectedATimeoutInVainDidNotRunOutOfTime() {
-        Throwable other = new IllegalStateException("Two hold the lock.");
-
-        Throwable failed = catchThrowable(() -> assertThat(other).isInstanceOf(BackendUnavailableException.class));
-
-        assertThat(TestRerunPolicy.timeRanOut(failed)).isFalse();
-    }
-
-    @Test
-    void isForAFewOnly() {
-        assertThat(failuresOf("waits")).isOne();
-        for (int i = 0; i < TestRerunPolicy.AT_MOST; i++) {
-            assertThat(failuresOf("waits")).isZero();
-        }
-        assertThat(failuresOf("waits")).isOne();
+    void aFailedDynamicTestIsNotRerun() {
+        assertThat(rerunPasses("dynamic", new AssertionError(), STALLED)).isFalse();
     }
 }
