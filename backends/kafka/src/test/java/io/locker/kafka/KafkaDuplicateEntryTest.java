@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests that an entry appended twice, as after a needless retry, takes effect once. */
+@Tag("ci")
 @Timeout(180)
 final class KafkaDuplicateEntryTest {
     private static final LockerOptions OPTIONS = LockerOptions.defaults().withLease(Duration.ofSeconds(30));

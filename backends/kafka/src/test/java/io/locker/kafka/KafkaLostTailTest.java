@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Snapshots that cover entries which the log has lost. */
+@Tag("ci")
 @Timeout(180)
 final class KafkaLostTailTest {
     private static final LockerOptions OPTIONS =

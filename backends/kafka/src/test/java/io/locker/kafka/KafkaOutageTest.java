@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests brokers that die, topics that are deleted, and unreachable addresses. */
+@Tag("ci")
 @Timeout(120)
 final class KafkaOutageTest {
     private static final Duration LONG = Duration.ofMinutes(5);

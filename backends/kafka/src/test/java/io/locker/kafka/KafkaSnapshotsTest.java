@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests when entries and snapshots are deleted, and the handling of incomplete snapshots. */
+@Tag("ci")
 @Timeout(180)
 final class KafkaSnapshotsTest {
 

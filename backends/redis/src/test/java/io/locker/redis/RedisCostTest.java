@@ -10,6 +10,7 @@ import io.locker.memory.VirtualTime;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.HandOverCost;
+import io.locker.testkit.Repetitions;
 import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** What locks cost the server, counted by the server. */
 @Isolated
 final class RedisCostTest {
-    private static final int NAMES = Boolean.getBoolean("test.full") ? 20_000 : 2_000;
+    private static final int NAMES = Repetitions.of(500, 2_000, 20_000);
 
     /** No session ends, and no first heartbeat sends its script, while something is counted. */
     private static final LockerOptions LONG_LEASE = LockerOptions.defaults().withLease(Duration.ofMinutes(5));

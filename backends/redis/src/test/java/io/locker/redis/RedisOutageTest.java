@@ -12,8 +12,10 @@ import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** The outage contract. The frozen node is a primary that a Sentinel replaces. */
+@Tag("ci")
 class RedisOutageTest extends OutageContract {
     @Override
     protected ServerLaunchConfig server() {

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code locker demo}, with the processes that it starts and freezes. */
+@Tag("ci")
 @Tag("one-java")
 final class DemoCommandTest extends CommandTest {
     private static final Duration WHOLE = Duration.ofMinutes(2);
@@ -40,7 +41,6 @@ final class DemoCommandTest extends CommandTest {
     }
 
     @Nested
-    @Tag("ci")
     class ANewRun {
 
         @Test

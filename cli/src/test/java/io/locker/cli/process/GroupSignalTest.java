@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whoever ends a job signals all its processes; the command gets the signal once all the same. */
+@Tag("ci")
 final class GroupSignalTest extends CommandTest {
     /** Counts what it gets. */
     private static final String COUNTS =

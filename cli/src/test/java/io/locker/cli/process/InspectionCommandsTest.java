@@ -89,6 +89,7 @@ final class InspectionCommandsTest extends CommandTest {
     }
 
     @Nested
+    @Tag("ci")
     class Showing {
 
         @Test
@@ -144,6 +145,7 @@ final class InspectionCommandsTest extends CommandTest {
     }
 
     @Nested
+    @Tag("ci")
     class Waiting {
 
         @Test

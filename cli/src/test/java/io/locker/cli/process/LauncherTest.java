@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script that starts the command. */
+@Tag("ci")
 final class LauncherTest extends CommandTest {
     private TestProcess launch(Path launcher, Map<String, String> environment, String... words) {
         List<String> command = new ArrayList<>(List.of(launcher.toString()));
@@ -33,7 +34,6 @@ final class LauncherTest extends CommandTest {
     }
 
     @Nested
-    @Tag("ci")
     class TheCache {
         private Path cache() {
             return file("cache");

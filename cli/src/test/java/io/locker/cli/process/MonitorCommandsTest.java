@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code locker top} and {@code locker ui} as processes. */
+@Tag("ci")
 @Tag("one-java")
 final class MonitorCommandsTest extends CommandTest {
 
@@ -82,7 +83,6 @@ final class MonitorCommandsTest extends CommandTest {
     }
 
     @Test
-    @Tag("ci")
     void mistakesAreRefusedAndCreateNoStore() {
         assertThat(locker("ui", "--listen", "70000").exitCode()).isEqualTo(64);
         assertThat(locker("top", "--limit", "0").exitCode()).isEqualTo(64);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 final class RunOnceTest extends CommandTest {
 
     @Nested
+    @Tag("ci")
     class OncePer {
 
         @Test

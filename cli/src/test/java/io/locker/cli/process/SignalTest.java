@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ final class SignalTest extends CommandTest {
             + " trap 'echo got TERM; exit 3' TERM; echo held; while :; do sleep 0.05; done";
 
     @Nested
+    @Tag("ci")
     class WhileTheChildRuns {
 
         @ParameterizedTest

@@ -42,6 +42,7 @@ final class WaitingTest extends CommandTest {
     }
 
     @Nested
+    @Tag("ci")
     class InLine {
 
         @Test
@@ -86,6 +87,7 @@ final class WaitingTest extends CommandTest {
     }
 
     @Nested
+    @Tag("ci")
     class AfterThePlaceWasLost {
         private static final String LOST = "locker: The position in the queue was lost; rejoining at the end."
                 + " name=a: The session ended while the claim was waiting";

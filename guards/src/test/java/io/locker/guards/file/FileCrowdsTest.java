@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files that many write at once: processes and threads. */
+@Tag("ci")
 @Tag("one-java")
 class FileCrowdsTest {
     @TempDir

@@ -2,6 +2,7 @@ package io.locker.guards.jdbc;
 
 import org.junit.jupiter.api.Tag;
 
+@Tag("ci")
 @Tag("one-java")
 class H2GuardTest extends JdbcGuardContract {
 

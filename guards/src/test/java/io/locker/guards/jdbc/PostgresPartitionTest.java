@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The trigger on a table that has partitions, which somebody may change and truncate by themselves. */
+@Tag("ci")
 @Tag("one-java")
 class PostgresPartitionTest {
     private static final FencingToken FIVE = new FencingToken(5);

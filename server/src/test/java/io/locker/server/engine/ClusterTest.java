@@ -139,6 +139,7 @@ class ClusterTest {
     @Nested
     class Members {
         @Test
+        @Tag("ci")
         void aNodeIsAddedWithASnapshotAndRemoved() {
             NodeTestClient line = line();
             line.open("s", LONG);
@@ -168,6 +169,7 @@ class ClusterTest {
         }
 
         @Test
+        @Tag("ci")
         void aLivingNodeIsNotRemovedWhileAnotherIsDown() {
             int leader = nodes.leader();
             int down = (leader + 1) % 3;
@@ -190,6 +192,7 @@ class ClusterTest {
     @Nested
     class Clocks {
         @Test
+        @Tag("ci")
         void wallClockJumpsDuringLeaderChangesDoNoHarm() throws Exception {
             nodes.leader();
             try (ContendingClients turns = ContendingClients.start(
@@ -214,6 +217,7 @@ class ClusterTest {
     @Nested
     class Failover {
         @Test
+        @Tag("ci")
         void keepsOneHolderAtATimeAndTokensRising(TestReporter reporter) throws Exception {
             nodes.leader();
             try (ContendingClients turns = ContendingClients.start(

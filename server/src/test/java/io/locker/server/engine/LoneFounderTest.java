@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node founds a cluster alone, the cluster grows, and the node restarts with its settings but without its data. */
+@Tag("ci")
 @Timeout(120)
 @Tag("one-java")
 final class LoneFounderTest {
@@ -65,7 +66,6 @@ final class LoneFounderTest {
     }
 
     @Test
-    @Tag("ci")
     void waitsWhileTheGrownClusterHasNoMajority() throws Exception {
         try (Nodes nodes = new Nodes(root, 1, 2, REACHABLE)) {
             grow(nodes, 2);

@@ -4,6 +4,7 @@ import static io.locker.server.engine.SimulatedServerKind.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.DetectsKnownFault;
+import io.locker.testkit.Repetitions;
 import io.locker.testkit.sim.Simulation;
 import io.locker.testkit.sim.SimulationBatch;
 import io.locker.testkit.sim.SimulationBatch.Tally;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 /** Runs the simulation with the production server and client, and checks that no invariant is violated. */
 @Tag("alone")
 final class ServerSimulationTest {
-    private static final long SEEDS = Boolean.getBoolean("test.full") ? 20_000 : 500;
+    private static final long SEEDS = Repetitions.of(100, 500, 20_000);
     private static final int SHOWN = 3;
 
     /**

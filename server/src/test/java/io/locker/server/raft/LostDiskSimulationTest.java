@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.raft.LostDiskSimulation.Bug;
 import io.locker.testkit.DetectsKnownFault;
+import io.locker.testkit.Repetitions;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -14,7 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Simulates votes, logs and lost disks, and checks that committed entries survive the loss of single nodes' data. */
 @Tag("one-java")
 final class LostDiskSimulationTest {
-    private static final int SEEDS = Boolean.getBoolean("test.full") ? 20_000 : 1_000;
+    private static final int SEEDS = Repetitions.of(200, 1_000, 20_000);
+    private static final int SEEDS_TO_FIND_A_BUG = 1_000;
 
     @Test
     @DetectsKnownFault("A17")
@@ -34,7 +36,7 @@ final class LostDiskSimulationTest {
     @ParameterizedTest
     @EnumSource
     void aPlantedBugIsFound(Bug bug) {
-        Optional<String> found = LongStream.range(0, SEEDS)
+        Optional<String> found = LongStream.range(0, SEEDS_TO_FIND_A_BUG)
                 .mapToObj(seed -> new LostDiskSimulation(seed, bug).run())
                 .flatMap(Optional::stream)
                 .findFirst();

@@ -3,7 +3,8 @@ package io.locker.server.remote;
 import io.locker.testkit.contract.RunsReducedContract;
 import org.junit.jupiter.api.Tag;
 
-/** What is promised about locks, as far as this backend can break it. */
+/** The lock contract on the lock server. */
+@Tag("ci")
 @Tag("one-java")
 @RunsReducedContract
 final class RemoteLockContractTest extends RemoteLockContract {}

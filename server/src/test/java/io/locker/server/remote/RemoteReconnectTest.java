@@ -119,6 +119,7 @@ final class RemoteReconnectTest {
     }
 
     @Test
+    @Tag("ci")
     void aHoldSurvivesWhenTheClientMustFindANewLeader(@TempDir Path other) throws Exception {
         LockerOptions options = new LockerOptions(LEASE, RemoteTestSupport.TIMEOUT, "test", TimeSource.system());
         try (TestCluster three = TestCluster.start(other, 3);

@@ -14,6 +14,7 @@ import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
+import io.locker.testkit.Repetitions;
 import io.locker.testkit.WakeRecorder;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServer;
@@ -180,7 +181,7 @@ final class PostgresCostTest {
         @Test
         @DetectsKnownFault("U8")
         void manyNamesLeaveNoRows() throws Exception {
-            int names = Boolean.getBoolean("test.full") ? 20_000 : 2_000;
+            int names = Repetitions.of(500, 2_000, 20_000);
             int threads = 4;
             long begin = System.nanoTime();
             ExecutorService workers = Executors.newFixedThreadPool(threads);

@@ -50,6 +50,7 @@ final class PostgresFailoverTest {
     class Restarts {
 
         @Test
+        @Tag("ci")
         @DetectsKnownFault({"U2", "U17"})
         void allClientsRecoverAndNoStaleTokenIsAccepted() throws Exception {
             try (TestServer server = TestServers.own(DURABLE);
@@ -85,6 +86,7 @@ final class PostgresFailoverTest {
         }
 
         @Test
+        @Tag("ci")
         void aHoldSurvivesARestartShorterThanItsLease() throws Exception {
             LockerOptions outlives = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
             try (TestServer server = TestServers.own(DURABLE);
@@ -138,6 +140,7 @@ final class PostgresFailoverTest {
     class Promotions {
 
         @Test
+        @Tag("ci")
         @DetectsKnownFault("U2")
         void tokensIncreaseAcrossAPromotionUnderLoad() throws Exception {
             try (TestServer primary = TestServers.own(DURABLE);
@@ -213,6 +216,7 @@ final class PostgresFailoverTest {
 
         /** The new server has a different clock. */
         @Test
+        @Tag("ci")
         void aPromotedStandbyRestartsASessionsLease() throws Exception {
             Duration timeToLive = Duration.ofSeconds(1);
             try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);

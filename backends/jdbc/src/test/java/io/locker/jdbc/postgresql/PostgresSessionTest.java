@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -103,6 +104,7 @@ final class PostgresSessionTest {
     }
 
     @Test
+    @Tag("ci")
     @DetectsKnownFault("U17")
     void aKilledHolderIsReplacedWithinFiveSecondsAtALeaseOfFour() {
         Duration lease = Duration.ofSeconds(4);

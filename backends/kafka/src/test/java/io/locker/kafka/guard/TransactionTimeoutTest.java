@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transactions that take longer than Kafka allows. */
+@Tag("ci")
 final class TransactionTimeoutTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

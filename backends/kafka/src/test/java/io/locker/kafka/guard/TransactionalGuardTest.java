@@ -30,10 +30,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests that a stale holder cannot commit a transaction. */
+@Tag("ci")
 @Timeout(180)
 final class TransactionalGuardTest {
     private static final AtomicLong TOPICS = new AtomicLong(System.currentTimeMillis());

@@ -2,6 +2,7 @@ package io.locker.testkit.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.Repetitions;
 import io.locker.testkit.sim.SimulationBatch.Tally;
 import java.time.Duration;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whole worlds from many seeds: nothing happens in any of them that must not. */
 @Tag("alone")
 final class SimulationTest {
-    private static final long SEEDS = Boolean.getBoolean("test.full") ? 160_000 : 2_000;
+    private static final long SEEDS = Repetitions.of(400, 2_000, 160_000);
     private static final int SHOWN = 3;
 
     @Nested
