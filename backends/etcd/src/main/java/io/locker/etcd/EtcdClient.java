@@ -15,6 +15,7 @@ import io.locker.etcd.proto.TxnResponse;
 import io.locker.etcd.proto.WatchResponse;
 import io.locker.internal.Credentials;
 import io.locker.internal.HostRotation;
+import io.locker.internal.LoginBackoff;
 import io.locker.internal.RevisionCatchUp;
 import io.locker.spi.TimeSource;
 import java.net.URI;
@@ -50,6 +51,7 @@ final class EtcdClient implements AutoCloseable {
     private final HostRotation<URI> members;
     private final RevisionCatchUp revisions;
     private final ReentrantLock loggingIn = new ReentrantLock();
+    private final LoginBackoff logins;
     private volatile long lastTerm;
 
     /** Null if the client must log in; empty if it needs no token. */
@@ -60,6 +62,7 @@ final class EtcdClient implements AutoCloseable {
         this.timeout = timeout;
         this.time = time;
         members = new HostRotation<>(address.endpoints(), time::nanos);
+        logins = new LoginBackoff(time);
         revisions = new RevisionCatchUp(address.toString(), "Restore a snapshot with etcdutl's --bump-revision.", time);
         transport = new EtcdTransport(address.tls(), hasSeveralMembers() ? timeout.dividedBy(3) : timeout, time);
     }
@@ -164,6 +167,9 @@ final class EtcdClient implements AutoCloseable {
         try {
             long highest = revisions.highest();
             R response = callMembers(method, request, idempotent, deadline);
+            if (EtcdStaleReads.mayBeStale(request, response, highest)) {
+                response = readThroughLog(request, response, deadline);
+            }
             if (response instanceof RangeResponse range) {
                 observe(highest, range.getHeader());
             } else if (response instanceof TxnResponse txn) {
@@ -174,6 +180,19 @@ final class EtcdClient implements AutoCloseable {
             if (e.kind() == Kind.UNKNOWN) {
                 // A restored cluster does not refuse a token from before. It waits for the Raft index in that token.
                 token = null;
+            }
+            throw e;
+        }
+    }
+
+    /** A user who may only read cannot do this, but cannot act on a stale read either. */
+    private <R extends Message> R readThroughLog(Message read, R suspect, long deadline) throws EtcdException {
+        try {
+            TxnRequest txn = EtcdStaleReads.throughLog(read, address.prefix() + "/");
+            return EtcdStaleReads.replace(suspect, callMembers(EtcdMethods.TXN, txn, true, deadline));
+        } catch (EtcdException e) {
+            if (e.kind() == Kind.DENIED) {
+                return suspect;
             }
             throw e;
         }
@@ -283,15 +302,21 @@ final class EtcdClient implements AutoCloseable {
     }
 
     private String logIn(Credentials login, long deadline) {
+        String password = Objects.requireNonNull(login.password());
+        logins.check(password);
+        String granted = "";
         try {
-            return call(EtcdMethods.LOGIN, EtcdRequests.login(login), true, deadline)
+            granted = call(EtcdMethods.LOGIN, EtcdRequests.login(login.user(), password), true, deadline)
                     .getToken();
         } catch (EtcdException e) {
-            if (e.kind() == Kind.LOGIN_DISABLED) {
-                return "";
+            if (e.kind() != Kind.LOGIN_DISABLED) {
+                BackendUnavailableException failure = e.asUnavailable(address);
+                logins.failed(password, failure);
+                throw failure;
             }
-            throw e.asUnavailable(address);
         }
+        logins.succeeded();
+        return granted;
     }
 
     private boolean hasSeveralMembers() {

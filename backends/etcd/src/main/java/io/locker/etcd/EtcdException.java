@@ -181,6 +181,7 @@ final class EtcdException extends Exception {
 
     OutcomeUnknownException asUnknownOutcome(EtcdAddress address) {
         return new OutcomeUnknownException(
-                sentence + " The write may have been applied. address=" + address + " detail=" + detail, this);
+                sentence + " The write may have been applied. address=" + address + " detail=" + detail,
+                kind == Kind.NO_SPACE ? asUnavailable(address) : this);
     }
 }

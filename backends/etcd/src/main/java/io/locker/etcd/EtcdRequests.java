@@ -14,10 +14,8 @@ import io.locker.etcd.proto.PutRequest;
 import io.locker.etcd.proto.RangeRequest;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.WatchRequest;
-import io.locker.internal.Credentials;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
 /** Builds requests, and the parts of transactions. */
 final class EtcdRequests {
@@ -69,11 +67,8 @@ final class EtcdRequests {
         return LeaseRequest.newBuilder().setId(id).build();
     }
 
-    static LoginRequest login(Credentials login) {
-        return LoginRequest.newBuilder()
-                .setUser(login.user())
-                .setPassword(Objects.requireNonNull(login.password()))
-                .build();
+    static LoginRequest login(String user, String password) {
+        return LoginRequest.newBuilder().setUser(user).setPassword(password).build();
     }
 
     static TxnRequest txn(List<Compare> compares, List<Operation> success, List<Operation> failure) {

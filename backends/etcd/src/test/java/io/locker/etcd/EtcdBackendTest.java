@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.etcd.proto.LeaseRequest;
+import io.locker.internal.RetryPolicy;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.BackendUri;
 import io.locker.spi.LockRecord;
@@ -244,7 +246,10 @@ final class EtcdBackendTest {
         try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--quota-backend-bytes=100000"));
                 StoreBackend full = EtcdTestStore.open(server.url(), Await.SOON)) {
             assertThatThrownBy(() -> full.post(NAME, List.of("x".repeat(200_000)), Set.of()))
-                    .hasMessageContaining("compact and defragment");
+                    .hasMessageContaining("compact and defragment")
+                    .isInstanceOfSatisfying(
+                            LockException.class,
+                            e -> assertThat(RetryPolicy.mayPass(e)).isFalse());
         }
     }
 

@@ -15,6 +15,12 @@ final class EtcdOutageTest extends OutageContract {
         return new EtcdLaunchConfig(List.of(), 0, List.of());
     }
 
+    /** One connection, and the one that it replaces until its requests have timed out. */
+    @Override
+    protected int connectionLimit() {
+        return 2;
+    }
+
     @Override
     protected Optional<OutageCluster> startCluster() {
         return Optional.of(OutageCluster.of(EtcdTestStore.startCluster(3)));

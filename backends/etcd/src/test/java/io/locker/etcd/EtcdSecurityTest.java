@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
+import io.locker.memory.VirtualTime;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
@@ -113,6 +114,32 @@ final class EtcdSecurityTest {
                 admin.administer("Auth/UserChangePassword", "app", "rotated");
 
                 assertThat(store.read(new LockName("a")).document()).isNull();
+            }
+        }
+    }
+
+    @Test
+    void aRefusedLoginIsNotRepeatedForEveryCall() {
+        try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"));
+                FaultProxy proxy = new FaultProxy(server.port())) {
+            enableAuthentication(server);
+            AtomicReference<String> password = new AtomicReference<>(PASSWORD);
+            BackendUri uri = BackendUri.parse("etcd://app@127.0.0.1:" + proxy.port());
+            try (StoreBackend store = (StoreBackend) new EtcdBackendProvider()
+                            .open(new OpenRequest(uri, Await.SOON, new VirtualTime(), password::get));
+                    EtcdTestStore admin = new EtcdTestStore(as("root", server.url()))) {
+                admin.administer("Auth/UserChangePassword", "app", "rotated");
+                assertThat(canRead(store)).isFalse();
+
+                long before = proxy.bytes();
+                for (int call = 0; call < 100; call++) {
+                    assertThatThrownBy(() -> store.read(new LockName("a")))
+                            .hasMessageStartingWith("Authentication with etcd failed");
+                }
+                assertThat(proxy.bytes() - before).as("bytes for 100 calls").isLessThan(500);
+
+                password.set("rotated");
+                assertThat(canRead(store)).isTrue();
             }
         }
     }
