@@ -135,7 +135,8 @@ final class KafkaAppender implements AutoCloseable {
     private long await(KafkaProducer<byte[], byte[]> used, Future<RecordMetadata> sent, long start, boolean queued) {
         long left = clients.timeout().toNanos() - (clients.nanos() - start);
         try {
-            return sent.get(Math.max(0, left), TimeUnit.NANOSECONDS).offset();
+            return clients.accepted(sent.get(Math.max(0, left), TimeUnit.NANOSECONDS))
+                    .offset();
         } catch (ExecutionException e) {
             throw failed(used, e, queued);
         } catch (TimeoutException e) {

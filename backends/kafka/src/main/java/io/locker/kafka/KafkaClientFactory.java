@@ -2,6 +2,7 @@ package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.DaemonThreads;
+import io.locker.internal.LoginBackoff;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;
@@ -46,6 +47,10 @@ final class KafkaClientFactory implements AutoCloseable {
     private final Duration timeout;
     private final TimeSource time;
     private final KafkaErrors errors;
+
+    /** Each new client of Kafka logs in at once. It reads the password itself, so the back-off does not know it. */
+    private final LoginBackoff logins;
+
     private final ReentrantLock mutex = new ReentrantLock();
     private Admin admin;
     private boolean closed;
@@ -56,7 +61,8 @@ final class KafkaClientFactory implements AutoCloseable {
         this.time = time;
         this.address = address;
         this.timeout = timeout;
-        errors = new KafkaErrors(address, timeout);
+        logins = new LoginBackoff(time);
+        errors = new KafkaErrors(address, timeout, logins);
         knownBrokers = address.servers();
         admin = newAdmin();
     }
@@ -188,7 +194,8 @@ final class KafkaClientFactory implements AutoCloseable {
      * of its own, some threads have another, such as those of the common pool; and what Kafka did not find once is
      * missing in this process for good. So the thread has the right one meanwhile.
      */
-    private static <T> T made(Making<T> making) {
+    private <T> T made(Making<T> making) {
+        logins.check(null);
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();
         thread.setContextClassLoader(KafkaClientFactory.class.getClassLoader());
@@ -215,10 +222,16 @@ final class KafkaClientFactory implements AutoCloseable {
         return said.contains("JAAS") ? "sasl.jaas.config cannot be read" : said;
     }
 
+    /** Records that a broker has responded, and so has accepted the login. Returns the response. */
+    <T> T accepted(T response) {
+        logins.succeeded();
+        return response;
+    }
+
     /** Waits for an answer. */
     <T> T answer(Future<T> asked) {
         try {
-            return asked.get(millis(), TimeUnit.MILLISECONDS);
+            return accepted(asked.get(millis(), TimeUnit.MILLISECONDS));
         } catch (ExecutionException e) {
             if (e.getCause() instanceof AuthenticationException
                     || e.getCause() instanceof org.apache.kafka.common.errors.TimeoutException) {

@@ -3,6 +3,7 @@ package io.locker.kafka;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.LoginBackoff;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -22,7 +23,11 @@ final class KafkaErrors {
     private final String topic;
     private final Duration timeout;
 
-    KafkaErrors(KafkaAddress address, Duration timeout) {
+    private final LoginBackoff logins;
+
+    /** Creates a translator that records each refused login in the given back-off. */
+    KafkaErrors(KafkaAddress address, Duration timeout, LoginBackoff logins) {
+        this.logins = logins;
         servers = address.servers();
         topic = address.topic();
         this.timeout = timeout;
@@ -45,9 +50,13 @@ final class KafkaErrors {
                 || cause instanceof InvalidTopicException
                 || cause instanceof RecordTooLargeException
                 || cause instanceof UnsupportedVersionException;
-        return lasts
+        BackendUnavailableException failure = lasts
                 ? BackendUnavailableException.lasting(sentence + facts(), cause)
                 : new BackendUnavailableException(sentence + facts(), cause);
+        if (cause instanceof AuthenticationException) {
+            logins.failed(null, failure);
+        }
+        return failure;
     }
 
     /** An entry was sent, and something went wrong. */

@@ -46,7 +46,7 @@ final class KafkaRangeReader implements AutoCloseable {
 
     private <T> T ask(Question<T> question) {
         try {
-            return question.ask();
+            return clients.accepted(question.ask());
         } catch (KafkaException e) {
             throw clients.errors().unavailable(e);
         }

@@ -1,6 +1,7 @@
 package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.BackendBugException;
 import io.locker.kafka.KafkaRecordFormat.Kind;
 import io.locker.kafka.KafkaRecordFormat.Origin;
 import io.locker.spi.LogBackend.Entry;
@@ -79,8 +80,9 @@ final class KafkaSubscription implements Subscription, Runnable {
             why = e;
         } catch (KafkaException e) {
             why = route.errors.unavailable(e);
-        } catch (RuntimeException e) {
-            why = new BackendUnavailableException("The subscriber failed to process an entry.", e);
+        } catch (RuntimeException | Error e) {
+            why = BackendUnavailableException.lasting(
+                    "The subscriber failed to process an entry.", new BackendBugException(e));
         } finally {
             reader.close();
             route.atEnd.accept(this);

@@ -2,7 +2,9 @@ package io.locker.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.internal.LoginBackoff;
 import io.locker.spi.BackendUri;
+import io.locker.spi.TimeSource;
 import java.time.Duration;
 import org.apache.kafka.common.errors.NotEnoughReplicasException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
@@ -12,8 +14,10 @@ import org.junit.jupiter.api.Test;
 
 /** Which faults of Kafka are waited for. */
 final class KafkaErrorsTest {
-    private final KafkaErrors errors =
-            new KafkaErrors(KafkaAddress.of(BackendUri.parse("kafka://localhost")), Duration.ofSeconds(1));
+    private final KafkaErrors errors = new KafkaErrors(
+            KafkaAddress.of(BackendUri.parse("kafka://localhost")),
+            Duration.ofSeconds(1),
+            new LoginBackoff(TimeSource.system()));
 
     @Test
     void brokersThatAreAwayAreWaitedFor() {

@@ -3,6 +3,7 @@ package io.locker.kafka;
 import io.locker.spi.BackendUri;
 import io.locker.testkit.outage.OutageCluster;
 import io.locker.testkit.outage.OutageContract;
+import io.locker.testkit.outage.PasswordLogin;
 import io.locker.testkit.server.KafkaLaunchConfig;
 import io.locker.testkit.server.ServerLaunchConfig;
 import io.locker.testkit.server.TestServer;
@@ -12,11 +13,41 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 
 /** The outage contract on Kafka. */
 @Tag("slow")
 final class KafkaOutageContractTest extends OutageContract {
+    private @Nullable TestServer secured;
+
+    @AfterAll
+    void stopSecuredBroker() {
+        Optional.ofNullable(secured).ifPresent(TestServer::close);
+    }
+
+    /** The admin client, the producer and a consumer for each of two partitions; each may also keep its first one. */
+    @Override
+    protected int connectionLimit() {
+        return 8;
+    }
+
+    @Override
+    protected Optional<PasswordLogin> passwordLogin(TestServer server) {
+        TestServer broker = TestServers.own(KafkaLaunchConfig.PLAIN.with(
+                "security.inter.broker.protocol=SASL_PLAINTEXT",
+                "sasl.enabled.mechanisms=PLAIN",
+                "sasl.mechanism.inter.broker.protocol=PLAIN",
+                "listener.name.sasl_plaintext.plain.sasl.jaas.config="
+                        + "org.apache.kafka.common.security.plain.PlainLoginModule required"
+                        + " username=app password=secret user_app=secret;"));
+        secured = broker;
+        String address = "kafka://app@127.0.0.1:" + broker.port()
+                + "/locker?replication=1&partitions=1&security.protocol=SASL_PLAINTEXT&sasl.mechanism=PLAIN";
+        return Optional.of(new PasswordLogin(address, broker.port(), "secret"));
+    }
+
     @Override
     protected ServerLaunchConfig server() {
         return KafkaLaunchConfig.PLAIN.with("broker.session.timeout.ms=4000", "broker.heartbeat.interval.ms=500");

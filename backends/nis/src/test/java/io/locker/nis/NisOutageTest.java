@@ -1,5 +1,9 @@
 package io.locker.nis;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.testkit.TestProcess;
+import io.locker.testkit.outage.BlockedWrites;
 import io.locker.testkit.outage.OutageContract;
 import io.locker.testkit.outage.ProxiedAddress;
 import io.locker.testkit.server.FaultProxy;
@@ -53,6 +57,26 @@ class NisOutageTest extends OutageContract {
     protected ProxiedAddress proxied(TestServer server) {
         FaultProxy proxy = new FaultProxy(master.ypservPort());
         return new ProxiedAddress(server.url() + "?secretFile=" + secret + "&ypservPort=" + proxy.port(), proxy);
+    }
+
+    /** Freezes yppasswdd, while ypserv still answers. */
+    @Override
+    protected BlockedWrites blockWrites(TestServer server, FaultProxy proxy) {
+        List<Long> writers = server.pids().stream()
+                .filter(pid -> ProcessHandle.of(pid)
+                        .flatMap(process -> process.info().command())
+                        .filter(command -> command.endsWith("rpc.yppasswdd"))
+                        .isPresent())
+                .toList();
+        assertThat(writers).as("the processes of yppasswdd").isNotEmpty();
+        signal("-STOP", writers);
+        return () -> signal("-CONT", writers);
+    }
+
+    /** A child of yppasswdd may have ended meanwhile, so the exit code does not count. */
+    private static void signal(String signal, List<Long> pids) {
+        pids.forEach(pid ->
+                TestProcess.command("sh", "-c", "kill " + signal + " " + pid).run());
     }
 
     /** The empty master gets new accounts, as the manual asks. */

@@ -5,6 +5,7 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
 import io.locker.internal.DaemonThreads;
 import io.locker.internal.HostRotation;
+import io.locker.internal.LoginBackoff;
 import io.locker.internal.TlsOptions;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
@@ -40,6 +41,7 @@ final class RabbitConnector {
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), DAEMONS);
     private final HostRotation<HostPort> nodes;
+    private final LoginBackoff logins;
     private volatile @Nullable RabbitSocket latest;
 
     /**
@@ -55,6 +57,7 @@ final class RabbitConnector {
         this.timeout = timeout;
         this.time = time;
         nodes = new HostRotation<>(location.nodes(), time::nanos);
+        logins = new LoginBackoff(time);
     }
 
     RabbitAddress location() {
@@ -95,10 +98,24 @@ final class RabbitConnector {
 
     /** Connects to one node and logs in, or fails at the deadline. */
     ConnectionWithSocket connect(RabbitSocket socket, long deadline) throws IOException {
+        String password = location.login().password();
+        logins.check(password);
+        try {
+            ConnectionWithSocket connected = connect(socket, password, deadline);
+            logins.succeeded();
+            return connected;
+        } catch (IOException e) {
+            logins.failed(password, RabbitErrors.unreachable(e, location));
+            throw e;
+        }
+    }
+
+    private ConnectionWithSocket connect(RabbitSocket socket, @Nullable String password, long deadline)
+            throws IOException {
         HostPort node = socket.node();
         ConnectionFactory factory = new ConnectionFactory();
         factory.setUsername(location.login().user());
-        factory.setPassword(location.login().password());
+        factory.setPassword(password);
         factory.setVirtualHost(location.vhost());
         // A connection that is lost has to be told, not to be hidden.
         factory.setAutomaticRecoveryEnabled(false);

@@ -1,6 +1,7 @@
 package io.locker.rabbitmq;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.BackendBugException;
 import io.locker.internal.DaemonThreads;
 import io.locker.rabbitmq.RabbitMessage.Kind;
 import io.locker.rabbitmq.RabbitStreamReader.Arrival;
@@ -69,6 +70,9 @@ final class RabbitSubscription implements Subscription {
             end(e);
         } catch (InterruptedException e) {
             end(new BackendUnavailableException("The delivery was interrupted.", e));
+        } catch (RuntimeException | Error e) {
+            end(BackendUnavailableException.lasting(
+                    "The delivery failed with an unexpected error.", new BackendBugException(e)));
         }
     }
 

@@ -1,7 +1,10 @@
 package io.locker.rabbitmq;
 
+import io.locker.testkit.outage.BlockedWrites;
 import io.locker.testkit.outage.OutageCluster;
 import io.locker.testkit.outage.OutageContract;
+import io.locker.testkit.outage.PasswordLogin;
+import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.RabbitLaunchConfig;
 import io.locker.testkit.server.ServerLaunchConfig;
 import io.locker.testkit.server.TestServer;
@@ -11,9 +14,27 @@ import org.junit.jupiter.api.Tag;
 /** The outage contract on RabbitMQ. */
 @Tag("slow")
 final class RabbitOutageContractTest extends OutageContract {
+    private final RabbitControl control = new RabbitControl();
+
     @Override
     protected ServerLaunchConfig server() {
-        return RabbitLaunchConfig.PLAIN;
+        return control.launchConfig();
+    }
+
+    @Override
+    protected BlockedWrites blockWrites(TestServer server, FaultProxy proxy) {
+        control.raiseMemoryAlarm(server);
+        return () -> control.clearMemoryAlarm(server);
+    }
+
+    @Override
+    protected int connectionLimit() {
+        return 1;
+    }
+
+    @Override
+    protected Optional<PasswordLogin> passwordLogin(TestServer server) {
+        return Optional.of(new PasswordLogin(address(server).replace(":guest@", "@"), server.port(), "guest"));
     }
 
     @Override

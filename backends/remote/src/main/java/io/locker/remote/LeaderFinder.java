@@ -1,5 +1,7 @@
 package io.locker.remote;
 
+import io.locker.api.LockException;
+import io.locker.internal.LoginBackoff;
 import io.locker.remote.RemoteConnection.ConnectionContext;
 import io.locker.spi.HostPort;
 import java.time.Duration;
@@ -11,12 +13,14 @@ import org.jspecify.annotations.Nullable;
 final class LeaderFinder {
     private final RemoteAddress location;
     private final ConnectionContext around;
+    private final LoginBackoff logins;
     private volatile @Nullable HostPort last;
     private volatile boolean closed;
 
     LeaderFinder(RemoteAddress location, ConnectionContext around) {
         this.location = location;
         this.around = around;
+        logins = new LoginBackoff(around.time());
     }
 
     /** Opens a connection. Looks until a node serves or the time is over; fails at once if no node was ever there. */
@@ -26,11 +30,17 @@ final class LeaderFinder {
         if (served != null) {
             order.add(0, served);
         }
+        String token = around.token().text();
+        logins.check(token);
         long deadline = around.time().nanos() + within.toNanos();
         try (LeaderSearch search = new LeaderSearch(location, around, deadline, () -> closed)) {
             RemoteConnection connection = search.run(order, served != null);
             last = connection.node();
+            logins.succeeded();
             return connection;
+        } catch (LockException e) {
+            logins.failed(token, e);
+            throw e;
         }
     }
 

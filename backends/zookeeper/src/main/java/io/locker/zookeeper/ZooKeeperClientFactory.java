@@ -22,9 +22,13 @@ final class ZooKeeperClientFactory {
 
     /** Returns a client that connects in the background. */
     static ZooKeeper create(
-            ZooKeeperAddress address, HostProvider servers, TemporaryKeyStore keyStore, Watcher stateWatcher) {
+            ZooKeeperAddress address,
+            @Nullable String password,
+            HostProvider servers,
+            TemporaryKeyStore keyStore,
+            Watcher stateWatcher) {
         Credentials login = address.login().digest();
-        String digest = login == null ? null : login.user() + ":" + login.password();
+        String digest = login == null ? null : login.user() + ":" + password;
         try {
             ZooKeeper client = new ZooKeeper(
                     address.connectString(),

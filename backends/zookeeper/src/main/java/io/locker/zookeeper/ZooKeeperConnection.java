@@ -1,14 +1,17 @@
 package io.locker.zookeeper;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.Credentials;
 import io.locker.internal.DaemonThreads;
 import io.locker.internal.HostRotation;
+import io.locker.internal.LoginBackoff;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,6 +43,7 @@ final class ZooKeeperConnection implements AutoCloseable {
     private final Duration timeout;
     private final TimeSource time;
     private final HostRotation<HostPort> servers;
+    private final LoginBackoff logins;
     private final AtomicLong connects = new AtomicLong();
     private volatile long silentSince;
     private final ReentrantLock lock = new ReentrantLock();
@@ -61,6 +65,7 @@ final class ZooKeeperConnection implements AutoCloseable {
         List<HostPort> shuffled = new ArrayList<>(address.servers());
         Collections.shuffle(shuffled); // Spreads clients over the ensemble.
         servers = new HostRotation<>(shuffled, time::nanos);
+        logins = new LoginBackoff(time);
     }
 
     ZooKeeperAddress address() {
@@ -134,9 +139,10 @@ final class ZooKeeperConnection implements AutoCloseable {
                 handle = null;
             }
             if (handle == null) {
-                StateWatcher state = new StateWatcher();
+                logins.check(null);
+                StateWatcher state = new StateWatcher(password());
                 TemporaryKeyStore keyStore = new TemporaryKeyStore();
-                ZooKeeper client = ZooKeeperClientFactory.create(address, state.hosts, keyStore, state);
+                ZooKeeper client = ZooKeeperClientFactory.create(address, state.password, state.hosts, keyStore, state);
                 silentSince = time.nanos();
                 handle = new Handle(client, state, keyStore);
             }
@@ -144,6 +150,23 @@ final class ZooKeeperConnection implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    private @Nullable String password() {
+        Credentials digest = address.login().digest();
+        return digest == null ? null : digest.password();
+    }
+
+    /**
+     * Returns the exception for a request that changed nothing. ZooKeeper accepts a connection with any password, and
+     * denies only its requests, so a corrected password needs a new connection.
+     */
+    BackendUnavailableException refused(Code code) {
+        Handle current = handle;
+        if (code == Code.NOAUTH && current != null && !Objects.equals(current.state().password, password())) {
+            current.state().replace();
+        }
+        return ZooKeeperErrors.refused(code, address);
     }
 
     /** Sends a request once. The request completes the future that it is given. */
@@ -167,7 +190,7 @@ final class ZooKeeperConnection implements AutoCloseable {
                 return reply;
             }
             if (!ZooKeeperErrors.isUnanswered(reply.code())) {
-                throw ZooKeeperErrors.refused(reply.code(), address);
+                throw refused(reply.code());
             }
         }
     }
@@ -185,7 +208,7 @@ final class ZooKeeperConnection implements AutoCloseable {
         }
         for (OpResult result : results) {
             if (result instanceof OpResult.ErrorResult error && error.getErr() != Code.NONODE.intValue()) {
-                throw ZooKeeperErrors.refused(Code.get(error.getErr()), address);
+                throw refused(Code.get(error.getErr()));
             }
         }
         return results;
@@ -262,6 +285,13 @@ final class ZooKeeperConnection implements AutoCloseable {
 
         private volatile boolean ended;
 
+        /** The password of the scheme {@code digest} with which this client was created. */
+        private final @Nullable String password;
+
+        StateWatcher(@Nullable String password) {
+            this.password = password;
+        }
+
         @Override
         public void process(WatchedEvent event) {
             switch (event.getState()) {
@@ -279,7 +309,11 @@ final class ZooKeeperConnection implements AutoCloseable {
                     }
                 }
                 case Expired, Closed -> end(Code.SESSIONEXPIRED);
-                case AuthFailed -> end(Code.AUTHFAILED);
+                case SaslAuthenticated -> logins.succeeded();
+                case AuthFailed -> {
+                    logins.failed(null, ZooKeeperErrors.refused(Code.AUTHFAILED, address));
+                    end(Code.AUTHFAILED);
+                }
                 default -> {}
             }
         }

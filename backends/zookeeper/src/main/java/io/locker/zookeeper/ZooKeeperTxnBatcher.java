@@ -165,7 +165,7 @@ final class ZooKeeperTxnBatcher {
         if (ZooKeeperErrors.isConflict(reply.code()) && !clockIsMissing(reply.results())) {
             return Optional.empty();
         }
-        throw ZooKeeperErrors.refused(reply.code(), connection.address());
+        throw connection.refused(reply.code());
     }
 
     private static boolean clockIsMissing(List<OpResult> results) {

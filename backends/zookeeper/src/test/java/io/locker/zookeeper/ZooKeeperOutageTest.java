@@ -2,9 +2,12 @@ package io.locker.zookeeper;
 
 import io.locker.testkit.outage.OutageCluster;
 import io.locker.testkit.outage.OutageContract;
+import io.locker.testkit.outage.PasswordLogin;
 import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.ZooKeeperLaunchConfig;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 
 @Tag("ci")
@@ -12,6 +15,19 @@ final class ZooKeeperOutageTest extends OutageContract {
     @Override
     protected ServerLaunchConfig server() {
         return ZooKeeperLaunchConfig.PLAIN;
+    }
+
+    /** The first client creates the root, which only its identity may then use. */
+    @Override
+    protected Optional<PasswordLogin> passwordLogin(TestServer server) {
+        String address = server.url().replace("://", "://app@") + "/" + UUID.randomUUID();
+        return Optional.of(new PasswordLogin(address, server.port(), "secret"));
+    }
+
+    /** One connection, and the one that it replaces until its requests have timed out. */
+    @Override
+    protected int connectionLimit() {
+        return 2;
     }
 
     @Override

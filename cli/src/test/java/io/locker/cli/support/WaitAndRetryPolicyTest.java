@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
+import io.locker.api.OutcomeUnknownException;
 import io.locker.testkit.Await;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -11,6 +13,17 @@ import org.junit.jupiter.api.Test;
 
 /** Whether a command that may not wait repeats a connect that timed out. */
 final class WaitAndRetryPolicyTest {
+
+    @Test
+    void anUnknownOutcomeWithALastingCauseIsNotRetried() {
+        LockException bug = BackendUnavailableException.lasting("The backend has a bug.", null);
+
+        assertThat(WaitAndRetryPolicy.mayPass(new OutcomeUnknownException("No response.", null)))
+                .isTrue();
+        assertThat(WaitAndRetryPolicy.mayPass(new OutcomeUnknownException("No response.", bug)))
+                .isFalse();
+    }
+
     private int attempts;
 
     private int connectAfterOneTimeout(Duration processorWait) throws InterruptedException {

@@ -1,15 +1,40 @@
 package io.locker.server.process;
 
+import io.locker.server.remote.SecuredNode;
 import io.locker.testkit.outage.OutageCluster;
 import io.locker.testkit.outage.OutageContract;
+import io.locker.testkit.outage.PasswordLogin;
 import io.locker.testkit.server.LockerNodeLaunchConfig;
 import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testkit.server.TestServer;
+import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The outage contract on Locker's own server. */
 @Tag("slow")
 final class ServerOutageContractTest extends OutageContract {
+    @TempDir
+    private static Path folder;
+
+    @AutoClose
+    private @Nullable SecuredNode secured;
+
+    /** While it reconnects, a client dials a silent node a second time. */
+    @Override
+    protected int connectionLimit() {
+        return 2;
+    }
+
+    @Override
+    protected Optional<PasswordLogin> passwordLogin(TestServer server) {
+        secured = new SecuredNode(folder);
+        return Optional.of(secured.login());
+    }
+
     @Override
     protected ServerLaunchConfig server() {
         return new LockerNodeLaunchConfig();

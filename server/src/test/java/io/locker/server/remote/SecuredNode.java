@@ -10,23 +10,24 @@ import io.locker.server.access.Principal;
 import io.locker.server.engine.ServerStatus;
 import io.locker.server.tls.ClientAuth;
 import io.locker.testkit.Await;
+import io.locker.testkit.outage.PasswordLogin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** A node with TLS and access control, and a user who may do with locks whatever there is to do. */
-final class SecuredNode implements AutoCloseable {
+public final class SecuredNode implements AutoCloseable {
     private final Path folder;
     private final NodeAddress address = TestCluster.freeAddress();
     private final TestCertificateAuthority authority;
     private final LockerServer server;
+    private final String token = AuthenticationTokens.random();
 
-    SecuredNode(Path folder) {
+    public SecuredNode(Path folder) {
         this.folder = folder;
         authority = new TestCertificateAuthority(folder, "root");
         authority.issue("node", "node");
-        String token = AuthenticationTokens.random();
         authority.write("rules", "allow ann acquire,break *\n");
         authority.write("token", token);
         authority.write("tokens", AuthenticationTokens.line(new Principal("ann"), token));
@@ -38,6 +39,12 @@ final class SecuredNode implements AutoCloseable {
                 false);
         server = LockerServer.start(ServerConfig.alone(folder.resolve("data"), address), security);
         Await.until("the node serves", () -> server.status().serves());
+    }
+
+    public PasswordLogin login() {
+        String grpc = address.grpc().toString();
+        int port = Integer.parseInt(grpc.substring(grpc.lastIndexOf(':') + 1));
+        return new PasswordLogin("lockers://" + grpc + "?ca=" + authority.ca(), port, token, "tokenFile");
     }
 
     String uri() {

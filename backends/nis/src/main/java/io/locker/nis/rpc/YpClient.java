@@ -5,18 +5,26 @@ import io.locker.internal.Backoff;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
+import java.net.SocketTimeoutException;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /** A client that looks up keys in the maps of a NIS domain. Thread-safe; keeps a few connections open. */
 public final class YpClient implements AutoCloseable {
     private static final int IDLE_CONNECTIONS = 4;
+
+    /** Twice the idle ones, so that look-ups go on while all of those hang. */
+    private static final int MAX_CONNECTIONS = 2 * IDLE_CONNECTIONS;
+
     private static final Backoff MISSING_MAP = Backoff.ofMillis(1, 512);
     private static final int MISSING_MAP_RETRIES = 10;
 
     private final NisAddress address;
     private final BlockingQueue<RpcConnection> idle = new ArrayBlockingQueue<>(IDLE_CONNECTIONS);
+    private final Semaphore lookUps = new Semaphore(MAX_CONNECTIONS, true);
     private volatile boolean closed;
 
     /** Creates a client, which connects on first use. */
@@ -68,6 +76,36 @@ public final class YpClient implements AutoCloseable {
     }
 
     private XdrReader call(XdrWriter request, Deadline deadline) throws IOException {
+        if (!awaitTurn(deadline)) {
+            throw new SocketTimeoutException("All connections are waiting for a response.");
+        }
+        try {
+            return callOnAnyConnection(request, deadline);
+        } finally {
+            lookUps.release();
+        }
+    }
+
+    /** An interrupt does not end the wait, as it does not end a request. */
+    private boolean awaitTurn(Deadline deadline) {
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    return lookUps.tryAcquire(
+                            deadline.atNanos() - deadline.time().nanos(), TimeUnit.NANOSECONDS);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private XdrReader callOnAnyConnection(XdrWriter request, Deadline deadline) throws IOException {
         if (closed) {
             throw new IOException("The client is closed.");
         }

@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
 final class RefusedLogins implements AutoCloseable {
 
     private static final Duration WATCHED = Duration.ofSeconds(5);
-    private static final int MAX_ATTEMPTS_PER_SECOND = 3;
+    private static final int MAX_ATTEMPTS_PER_SECOND = 5;
 
     private final PasswordLogin login;
     private final Path file;
