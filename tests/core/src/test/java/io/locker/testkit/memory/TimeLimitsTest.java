@@ -123,7 +123,9 @@ final class TimeLimitsTest {
 
         backend.time.advance(WAIT.plusMillis(500)); // a busy lock may have to be recalled
 
-        backend.awaitWithoutTime("the try ends at its bound", result::isDone);
+        // The caller's thread may set its last timer only now.
+        backend.awaitWithTime("the try ends", result::isDone);
+        assertThat(backend.time.nanos()).isLessThan(respondAt + TIMEOUT.toNanos());
     }
 
     @Test

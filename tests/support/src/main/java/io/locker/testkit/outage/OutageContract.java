@@ -172,10 +172,10 @@ public abstract class OutageContract {
     /**
      * Returns the maximum number of connections of a client with one session, as the backend's page states it.
      *
-     * @return 32 by default
+     * @return 8 by default
      */
     protected int connectionLimit() {
-        return 32;
+        return 8;
     }
 
     /**
