@@ -149,7 +149,10 @@ class ElectionTest {
     @Test
     void theOldLeaderWaitsForACandidateThatHasYielded() throws Exception {
         CountDownLatch goOn = new CountDownLatch(1);
-        Candidate old = joinAndBegin("old", leadership -> awaitThroughInterrupts(goOn));
+        Candidate old = joinAndBegin("old", leadership -> {
+            leadership.awaitEnd();
+            goOn.await();
+        });
         Candidate named = election.join("named");
         await("the successor waits", () -> election.waiting().size() == 1);
         CompletableFuture<Hold> turn = scene.client().lock("billing").update().acquireAsync();
