@@ -67,7 +67,7 @@ final class EtcdClient implements AutoCloseable {
         transport = new EtcdTransport(address.tls(), hasSeveralMembers() ? timeout.dividedBy(3) : timeout, time);
     }
 
-    /** Reads a key, so that a wrong address, login or permission is told at once. */
+    /** Reads a key, so that a wrong address, login or permission is reported immediately. */
     static EtcdClient connect(EtcdAddress address, Duration timeout, TimeSource time) {
         EtcdClient client = new EtcdClient(address, timeout, time);
         try {
@@ -141,7 +141,7 @@ final class EtcdClient implements AutoCloseable {
                         .getRevision());
     }
 
-    /** Sends what does no harm if it is done twice; throws BackendUnavailableException. */
+    /** Sends an idempotent request; throws BackendUnavailableException if it fails. */
     <Q extends Message, R extends Message> R callIdempotent(MethodDescriptor<Q, R> method, Q request, long deadline) {
         try {
             return call(method, request, true, deadline);
@@ -150,7 +150,7 @@ final class EtcdClient implements AutoCloseable {
         }
     }
 
-    /** Has a transaction carried out at most once; throws BackendUnavailableException or OutcomeUnknownException. */
+    /** Executes a transaction at most once; throws BackendUnavailableException or OutcomeUnknownException. */
     TxnResponse commit(TxnRequest txn, long deadline) {
         try {
             return call(EtcdMethods.TXN, txn, false, deadline);
@@ -269,7 +269,7 @@ final class EtcdClient implements AutoCloseable {
         boolean unused = time.await(now + Math.min(PAUSE, deadline - now), new CompletableFuture<>());
     }
 
-    /** Without a token, etcd may take the name in the client's certificate for the user, and deny access. */
+    /** Without a token, etcd may use the name in the client's certificate as the user, and deny access. */
     private boolean needsLogin(EtcdException failure, String usedToken) {
         return address.login() != null
                 && (failure.kind() == Kind.UNAUTHENTICATED || (failure.kind() == Kind.DENIED && usedToken.isEmpty()));

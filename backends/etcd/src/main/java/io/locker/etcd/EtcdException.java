@@ -16,23 +16,23 @@ final class EtcdException extends Exception {
 
     /** What is known of the request. */
     enum Kind {
-        /** Nothing was changed; another member, or a later moment, may do. */
+        /** Nothing was changed; a retry at another member, or later, may succeed. */
         NOT_ACCEPTED,
-        /** Nothing was changed; a new login may do. */
+        /** Nothing was changed; a retry after a new login may succeed. */
         UNAUTHENTICATED,
         /** Nothing was changed, because etcd refuses the user. */
         DENIED,
         /** Nothing was changed, because the lease has ended. */
         LEASE_NOT_FOUND,
-        /** Nothing was changed, and somebody has to do something about it. */
+        /** Nothing was changed, and an operator must intervene. */
         REFUSED,
-        /** Like {@link #REFUSED}, but for a setting of this member; another one may do. */
+        /** Like {@link #REFUSED}, but caused by a setting of this member; another member may work. */
         MEMBER_UNUSABLE,
         /** A login was refused because none is needed. */
         LOGIN_DISABLED,
-        /** The database is full. The very write that fills it is made, and answered with this error. */
+        /** The database is full. The write that fills it takes effect, but still gets this error. */
         NO_SPACE,
-        /** It may have been carried out. */
+        /** The request may have been executed. */
         UNKNOWN
     }
 
@@ -147,7 +147,7 @@ final class EtcdException extends Exception {
                 : status.getCode() + " " + Objects.requireNonNullElse(status.getDescription(), "");
     }
 
-    /** This failure, with what is wrong with members that cannot be used at all. */
+    /** Returns this failure, extended with the failure of a member that is permanently unusable. */
     EtcdException beside(Collection<EtcdException> unusable) {
         return unusable.stream()
                 .findFirst()

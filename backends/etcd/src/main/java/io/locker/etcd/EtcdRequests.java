@@ -20,8 +20,8 @@ import java.util.List;
 /** Builds requests, and the parts of transactions. */
 final class EtcdRequests {
     /**
-     * How many operations go into one list. etcd allows 128 (--max-txn-ops) for the longest lists of a transaction and
-     * of those nested in it together, which is room for a batch, a swap and two levels below.
+     * The maximum number of operations in one list. etcd allows 128 (--max-txn-ops) for the sum of the longest lists of
+     * a transaction and of those nested in it, which leaves room for a batch, a swap and two more levels.
      */
     static final int MAX_OPERATIONS = 24;
 
@@ -33,12 +33,12 @@ final class EtcdRequests {
             return new KeyRange(bytes(key), ByteString.EMPTY);
         }
 
-        /** From a key up to another, which is left out. */
+        /** Returns the range from a key up to, but excluding, another. */
         static KeyRange between(String from, String end) {
             return new KeyRange(bytes(from), bytes(end));
         }
 
-        /** From a key up to the last one that has a prefix. */
+        /** Returns the range from a key up to the last key with a prefix. */
         static KeyRange toEndOfPrefix(String from, String prefix) {
             byte[] end = prefix.getBytes(UTF_8);
             end[end.length - 1]++; // no byte of UTF-8 is 0xff
@@ -83,7 +83,7 @@ final class EtcdRequests {
         return txn(List.of(), operations, List.of());
     }
 
-    // Compares. Over a range, they must hold for each key; a key that is absent has the revision 0.
+    // Comparisons. Over a range, they must hold for each key; an absent key has revision 0.
 
     static Compare modifiedAt(String key, long revision) {
         return compare(KeyRange.only(key), Target.MOD, Relation.EQUAL)
@@ -168,7 +168,7 @@ final class EtcdRequests {
         return Operation.newBuilder().setTxn(txn).build();
     }
 
-    /** Returns a list of at most {@link #MAX_OPERATIONS} that does the same, by nested transactions. */
+    /** Returns an equivalent list of at most {@link #MAX_OPERATIONS} operations, by nesting transactions. */
     static List<Operation> packed(List<Operation> operations) {
         if (operations.size() <= MAX_OPERATIONS) {
             return new ArrayList<>(operations);

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What only etcd can get wrong. */
+/** Tests the behaviour that is specific to etcd. */
 @Execution(ExecutionMode.CONCURRENT)
 final class EtcdBackendTest {
     private static final LockName NAME = new LockName("orders");
@@ -60,7 +60,7 @@ final class EtcdBackendTest {
     }
 
     @Test
-    void clientsThatTookTurnsLeaveNoKeys() throws Exception {
+    void clientsLeaveNoKeysAfterAHandOver() throws Exception {
         EtcdTestStore.takeTurns(place.address());
 
         Await.until("nothing is left", () -> place.leftovers().isEmpty());
@@ -80,7 +80,7 @@ final class EtcdBackendTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 25, 26, 700})
-    void anInboxOfAnySizeIsTakenOnlyIfItFits(int size) {
+    void aSwapTakesAnInboxOfAnySizeOnlyIfItsIdsMatch(int size) {
         List<String> ids = store.post(NAME, Collections.nCopies(size, "claim"), Set.of()).inbox().stream()
                 .map(InboxEntry::id)
                 .toList();
@@ -117,7 +117,7 @@ final class EtcdBackendTest {
     }
 
     @Test
-    void aSilentMemberIsLeftAndTheWatchOutlivesACompaction() {
+    void theClientLeavesASilentMemberAndSurvivesACompaction() {
         try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN);
                 EtcdTestStore own = new EtcdTestStore(server.url());
                 FaultProxy first = new FaultProxy(server.port());
@@ -242,7 +242,7 @@ final class EtcdBackendTest {
     }
 
     @Test
-    void aFullDatabaseIsToldWithItsRemedy() {
+    void aFullDatabaseIsReportedWithItsRemedy() {
         try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--quota-backend-bytes=100000"));
                 StoreBackend full = EtcdTestStore.open(server.url(), Await.SOON)) {
             assertThatThrownBy(() -> full.post(NAME, List.of("x".repeat(200_000)), Set.of()))
@@ -254,7 +254,7 @@ final class EtcdBackendTest {
     }
 
     @Test
-    void aMemberThatIsDownIsPassedOver() throws Exception {
+    void aMemberThatIsDownIsSkipped() throws Exception {
         String down = "127.0.0.1:" + TestServers.freePort();
 
         EtcdTestStore.takeTurns(place.address().replace("://", "://" + down + ","));

@@ -145,7 +145,7 @@ final class EtcdSecurityTest {
     }
 
     @Test
-    void aClientGoesOnWhenAuthenticationIsDisabled() {
+    void aClientKeepsWorkingWhenAuthenticationIsDisabled() {
         try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"))) {
             enableAuthentication(server);
             try (StoreBackend store = EtcdTestStore.open(as("app", server.url()), Await.SOON);
@@ -157,9 +157,9 @@ final class EtcdSecurityTest {
         }
     }
 
-    /** The token names an index of the Raft log that the younger cluster has not reached. */
+    /** The token names an index of the Raft log that the new cluster has not reached. */
     @Test
-    void aClientLogsInAgainAtAClusterThatWasMadeAnew() {
+    void aClientLogsInAgainAtARecreatedCluster() {
         try (TestServer old = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"));
                 TestServer young = TestServers.own(EtcdLaunchConfig.PLAIN.with("--bcrypt-cost=4"));
                 FaultProxy proxy = new FaultProxy(old.port())) {

@@ -21,12 +21,12 @@ import org.apache.kafka.common.errors.ApiException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends records, and waits until Kafka has as many copies as count. One producer serves all threads; one that fails
- * or falls silent is replaced, and with it all its connections.
+ * Appends records, and waits until enough replicas have them. One producer serves all threads. If it fails or stops
+ * responding, it is replaced together with all its connections.
  */
 final class KafkaAppender implements AutoCloseable {
     private final KafkaClientFactory clients;
-    private final ReentrantLock guard = new ReentrantLock();
+    private final ReentrantLock mutex = new ReentrantLock();
     private @Nullable KafkaProducer<byte[], byte[]> producer;
     private boolean closed;
     private volatile long createdAt;
@@ -39,7 +39,7 @@ final class KafkaAppender implements AutoCloseable {
     }
 
     private KafkaProducer<byte[], byte[]> producer() {
-        guard.lock();
+        mutex.lock();
         try {
             if (closed) {
                 throw new BackendUnavailableException("The connection to Kafka is closed.", null);
@@ -52,11 +52,11 @@ final class KafkaAppender implements AutoCloseable {
             }
             return present;
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
-    /** Lets the producer connect and get its number while others are asked other things. */
+    /** Creates the producer early, so that it connects and gets its id while other requests are in progress. */
     void begin() {
         producer();
     }
@@ -93,7 +93,7 @@ final class KafkaAppender implements AutoCloseable {
         }
     }
 
-    /** Discards the producer if an append to the partition has waited for so many nanoseconds. That append fails. */
+    /** Discards the producer if an append to the partition has waited for the given nanoseconds. That append fails. */
     void discardIfSilent(int partition, long silence) {
         if (clients.nanos() - createdAt < KafkaClientFactory.STARTUP_TIME) {
             return;
@@ -107,26 +107,26 @@ final class KafkaAppender implements AutoCloseable {
 
     /** Discards the current producer, which remembers the id and the leaders of a topic that is gone. */
     void reset() {
-        guard.lock();
+        mutex.lock();
         try {
             if (producer != null) {
                 discard(producer);
             }
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
     }
 
     /** Returns false if the producer had been discarded before. */
     private boolean discard(KafkaProducer<byte[], byte[]> used) {
-        guard.lock();
+        mutex.lock();
         try {
             if (!used.equals(producer)) {
                 return false;
             }
             producer = null;
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         DaemonThreads.start("locker-kafka-close", () -> used.close(Duration.ZERO));
         return true;
@@ -158,13 +158,13 @@ final class KafkaAppender implements AutoCloseable {
     @Override
     public void close() {
         KafkaProducer<byte[], byte[]> last;
-        guard.lock();
+        mutex.lock();
         try {
             closed = true;
             last = producer;
             producer = null;
         } finally {
-            guard.unlock();
+            mutex.unlock();
         }
         if (last != null) {
             last.close(Duration.ZERO);

@@ -27,12 +27,14 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Makes Kafka's clients, all with the same access and with times that fit the request timeout. */
+/** Creates Kafka's clients, all with the same connection settings and with timeouts that fit the request timeout. */
 final class KafkaClientFactory implements AutoCloseable {
-    /** Kafka calls this a wrong setting, but a name may be known soon, as when containers start together. */
+    /**
+     * Kafka reports this as a configuration error, but the name may resolve soon, as when containers start together.
+     */
     private static final String NO_KNOWN_HOST = "No resolvable bootstrap urls";
 
-    /** The greatest entry that is appended, with what Kafka writes around it. */
+    /** The maximum size of an entry, including Kafka's overhead. */
     static final int MOST_BYTES = 8 * 1024 * 1024;
 
     /** How long a new producer or consumer may take to connect before it can count as silent, in nanoseconds. */
@@ -85,7 +87,7 @@ final class KafkaClientFactory implements AutoCloseable {
         settings.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MS_CONFIG, 1_000);
         settings.put(CommonClientConfigs.SOCKET_CONNECTION_SETUP_TIMEOUT_MAX_MS_CONFIG, requestMillis());
         settings.putAll(address.access().settings());
-        // A file of settings may be that of the program's own producers and consumers.
+        // The settings file may be shared with the program's own producers and consumers.
         settings.remove(ConsumerConfig.GROUP_ID_CONFIG);
         settings.remove(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
         settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, address.servers());
@@ -132,7 +134,7 @@ final class KafkaClientFactory implements AutoCloseable {
         return errors;
     }
 
-    /** The time now, on a clock that never goes back. */
+    /** Returns the current time on the monotonic clock. */
     long nanos() {
         return time.nanos();
     }
@@ -158,10 +160,10 @@ final class KafkaClientFactory implements AutoCloseable {
     }
 
     /**
-     * A consumer that belongs to no group and remembers nothing.
+     * Creates a consumer that belongs to no group and commits no offsets.
      *
-     * @param waits whether a broker keeps a request for what comes; who reads what is there, and jumps, would wait for
-     *     the end of such a request after each jump
+     * @param waits whether the broker holds a fetch until new records arrive. A reader that seeks among existing
+     *     records would have to wait for such a fetch after each seek
      */
     KafkaConsumer<byte[], byte[]> consumer(boolean waits) {
         Map<String, Object> settings = common();
@@ -177,7 +179,7 @@ final class KafkaClientFactory implements AutoCloseable {
         return made(() -> new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
     }
 
-    /** Closes without waiting, by the method that Kafka's clients before 4.1 have too. */
+    /** Closes a consumer without waiting, using a method that also exists in Kafka clients before 4.1. */
     @SuppressWarnings("deprecation")
     static void closeNow(KafkaConsumer<?, ?> consumer) {
         consumer.close(Duration.ZERO);
@@ -188,11 +190,12 @@ final class KafkaClientFactory implements AutoCloseable {
     }
 
     /**
-     * Kafka refuses settings that make no sense, and says nothing more than that it could not make a client.
+     * Creates a client and translates any failure, because for invalid settings Kafka reports only that it could not
+     * construct the client.
      *
-     * <p>It finds its own classes by the context class loader of the thread. In an application that has a class loader
-     * of its own, some threads have another, such as those of the common pool; and what Kafka did not find once is
-     * missing in this process for good. So the thread has the right one meanwhile.
+     * <p>Kafka loads its own classes through the thread's context class loader. In an application with its own class
+     * loader, some threads, such as those of the common pool, have a different one, and a class that fails to load once
+     * stays unavailable in this process. The right class loader is therefore set during the call.
      */
     private <T> T made(Making<T> making) {
         logins.check(null);
@@ -216,7 +219,7 @@ final class KafkaClientFactory implements AutoCloseable {
         }
     }
 
-    /** What is wrong with the text in which logins stand is not shown, because it may show a part of the text. */
+    /** Returns the first line of the message. A JAAS parse error is replaced, because it may quote the credentials. */
     private static String firstLine(Throwable failure) {
         String said = String.valueOf(failure.getMessage()).split("\n", 2)[0];
         return said.contains("JAAS") ? "sasl.jaas.config cannot be read" : said;

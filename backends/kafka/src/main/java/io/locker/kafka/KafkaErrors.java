@@ -17,7 +17,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Turns what Kafka says into sentences that tell what is known and what to do. */
+/** Translates Kafka's failures into exceptions that say what is known and what to do. */
 final class KafkaErrors {
     private final String servers;
     private final String topic;
@@ -33,12 +33,12 @@ final class KafkaErrors {
         this.timeout = timeout;
     }
 
-    /** What really went wrong. */
+    /** Returns the underlying cause of a failure. */
     static Throwable cause(Throwable failure) {
         return failure instanceof ExecutionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
-    /** Nothing was changed. */
+    /** Returns the exception for a failure that changed nothing. */
     BackendUnavailableException unavailable(Throwable failure) {
         Throwable cause = cause(failure);
         return unavailable(sentence(cause), cause);
@@ -59,7 +59,7 @@ final class KafkaErrors {
         return failure;
     }
 
-    /** An entry was sent, and something went wrong. */
+    /** Returns the exception for a failed append. */
     LockException appendFailed(Throwable failure, boolean queued) {
         Throwable cause = cause(failure);
         boolean untouched = !queued
@@ -73,7 +73,7 @@ final class KafkaErrors {
         return untouched ? unavailable(sentence, cause) : new OutcomeUnknownException(sentence + facts(), cause);
     }
 
-    /** An entry was sent, and nothing was heard until the time was over. */
+    /** Returns the exception for an append that got no response before the timeout. */
     OutcomeUnknownException tooLate() {
         return new OutcomeUnknownException("Kafka did not confirm an entry in time." + facts(), null);
     }

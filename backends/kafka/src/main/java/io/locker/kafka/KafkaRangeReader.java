@@ -14,14 +14,14 @@ import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads a part of a partition on the caller's thread. For one thread, and to be closed. */
+/** Reads a range of a partition on the caller's thread. Not thread-safe, and must be closed. */
 final class KafkaRangeReader implements AutoCloseable {
     private final KafkaClientFactory clients;
     private final KafkaConsumer<byte[], byte[]> consumer;
     private final TopicPartition topicPartition;
     private long deadline;
 
-    /** Makes a reader of what is there. */
+    /** Creates a reader for existing records. */
     KafkaRangeReader(KafkaClientFactory clients, TopicPartition topicPartition) {
         this(clients, topicPartition, false);
     }
@@ -34,25 +34,25 @@ final class KafkaRangeReader implements AutoCloseable {
         consumer.assign(List.of(topicPartition));
     }
 
-    /** Makes a reader that is going to be handed over, to read what comes. */
+    /** Creates a reader whose consumer will be handed over to follow new records. */
     static KafkaRangeReader ofWhatComes(KafkaClientFactory clients, TopicPartition topicPartition) {
         return new KafkaRangeReader(clients, topicPartition, true);
     }
 
-    /** Asks Kafka something, whose failures become ours. */
-    private interface Question<T> {
+    /** A call to Kafka, whose failures are translated to Locker's exceptions. */
+    private interface KafkaCall<T> {
         T ask();
     }
 
-    private <T> T ask(Question<T> question) {
+    private <T> T ask(KafkaCall<T> call) {
         try {
-            return clients.accepted(question.ask());
+            return clients.accepted(call.ask());
         } catch (KafkaException e) {
             throw clients.errors().unavailable(e);
         }
     }
 
-    /** Gives what follows a whole request timeout. */
+    /** Restarts the request timeout for the following calls. */
     void renewDeadline() {
         deadline = clients.nanos() + clients.timeout().toNanos();
     }
@@ -61,7 +61,7 @@ final class KafkaRangeReader implements AutoCloseable {
         return begin(topicPartition);
     }
 
-    /** The first offset that another partition has. */
+    /** Returns the first offset of another partition. */
     long begin(TopicPartition other) {
         return ask(() -> consumer.beginningOffsets(List.of(other)).getOrDefault(other, 0L));
     }
@@ -70,7 +70,7 @@ final class KafkaRangeReader implements AutoCloseable {
         return ask(() -> consumer.endOffsets(List.of(topicPartition)).getOrDefault(topicPartition, 0L));
     }
 
-    /** The first offset whose record was taken at a time or later; the end if there is none. */
+    /** Returns the first offset whose timestamp is at or after the given time; the end offset if there is none. */
     long firstSince(long millis) {
         Map<TopicPartition, OffsetAndTimestamp> found =
                 ask(() -> consumer.offsetsForTimes(Map.of(topicPartition, millis)));
@@ -79,11 +79,11 @@ final class KafkaRangeReader implements AutoCloseable {
     }
 
     /**
-     * Gives the records of a range of offsets to somebody, until he has had enough.
+     * Passes the records in a range of offsets to a callback, until it returns false.
      *
      * @param from the first offset
-     * @param to the offset before which it ends
-     * @param goOn takes a record, and says whether to go on
+     * @param to the end offset, exclusive
+     * @param goOn receives a record, and returns whether to continue
      */
     void read(long from, long to, Predicate<ConsumerRecord<byte[], byte[]>> goOn) {
         ask(() -> {
@@ -123,7 +123,7 @@ final class KafkaRangeReader implements AutoCloseable {
         return Duration.ofNanos(left);
     }
 
-    /** Hands the consumer over to somebody who closes it. */
+    /** Transfers the consumer to the caller, which must close it. */
     KafkaConsumer<byte[], byte[]> handOver() {
         return consumer;
     }

@@ -15,23 +15,23 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
-/** The delivery of a partition to somebody, on a daemon thread of its own. */
+/** Delivers the records of a partition to a listener, on a dedicated daemon thread. */
 final class KafkaSubscription implements Subscription, Runnable {
 
     private final KafkaTailReader reader;
-    private final SubscriptionSource route;
-    private final RecordListener taker;
+    private final SubscriptionSource source;
+    private final RecordListener listener;
     private final ReentrantLock calling = new ReentrantLock();
     private volatile boolean ended;
 
-    /** Takes what is delivered. */
+    /** A listener for entries and fenced writes. */
     interface RecordListener extends Follower {
 
-        /** Takes what was written under a lock, at its place between the entries. */
+        /** Receives a fenced write, in order with the entries. */
         void write(ConsumerRecord<byte[], byte[]> record);
     }
 
-    /** Somebody who wants entries only. */
+    /** An adapter for a follower that wants only entries. */
     record EntriesOnly(Follower follower) implements RecordListener {
         @Override
         public void entry(Entry entry) {
@@ -40,7 +40,7 @@ final class KafkaSubscription implements Subscription, Runnable {
 
         @Override
         public void write(ConsumerRecord<byte[], byte[]> record) {
-            // It says nothing about locks.
+            // A fenced write does not affect any lock.
         }
 
         @Override
@@ -50,21 +50,21 @@ final class KafkaSubscription implements Subscription, Runnable {
     }
 
     /**
-     * What is followed, and who has to be asked about it.
+     * The parameters of a subscription.
      *
      * @param from the first index to deliver
-     * @param topic the id that the topic had
-     * @param errors says what went wrong
-     * @param isAnother asks whether the topic has another id now
-     * @param atEnd told when the delivery is over
+     * @param topic the topic's id when the subscription began
+     * @param errors the translator of failures
+     * @param isAnother checks whether the topic's id has changed
+     * @param atEnd called when the subscription ends
      */
     record SubscriptionSource(
             long from, Uuid topic, KafkaErrors errors, Predicate<Uuid> isAnother, Consumer<KafkaSubscription> atEnd) {}
 
-    KafkaSubscription(KafkaTailReader reader, SubscriptionSource route, RecordListener taker) {
+    KafkaSubscription(KafkaTailReader reader, SubscriptionSource source, RecordListener listener) {
         this.reader = reader;
-        this.route = route;
-        this.taker = taker;
+        this.source = source;
+        this.listener = listener;
     }
 
     @Override
@@ -79,13 +79,13 @@ final class KafkaSubscription implements Subscription, Runnable {
         } catch (BackendUnavailableException e) {
             why = e;
         } catch (KafkaException e) {
-            why = route.errors.unavailable(e);
+            why = source.errors.unavailable(e);
         } catch (RuntimeException | Error e) {
             why = BackendUnavailableException.lasting(
                     "The subscriber failed to process an entry.", new BackendBugException(e));
         } finally {
             reader.close();
-            route.atEnd.accept(this);
+            source.atEnd.accept(this);
         }
         if (why != null) {
             end(why);
@@ -93,11 +93,11 @@ final class KafkaSubscription implements Subscription, Runnable {
     }
 
     private void take(ConsumerRecord<byte[], byte[]> record) {
-        Origin origin = KafkaRecordFormat.origin(record, route.topic);
-        if (origin == Origin.FOREIGN && KafkaRecordFormat.isLockers(record) && route.isAnother.test(route.topic)) {
+        Origin origin = KafkaRecordFormat.origin(record, source.topic);
+        if (origin == Origin.FOREIGN && KafkaRecordFormat.isLockers(record) && source.isAnother.test(source.topic)) {
             throw new BackendUnavailableException("The Kafka topic was deleted and re-created.", null);
         }
-        if (KafkaRecordFormat.index(record) < route.from || origin == Origin.FOREIGN) {
+        if (KafkaRecordFormat.index(record) < source.from || origin == Origin.FOREIGN) {
             return;
         }
         calling.lock();
@@ -112,11 +112,11 @@ final class KafkaSubscription implements Subscription, Runnable {
 
     private void hand(ConsumerRecord<byte[], byte[]> record, Origin origin) {
         if (origin == Origin.LATER) {
-            taker.entry(KafkaRecordFormat.later(record));
+            listener.entry(KafkaRecordFormat.later(record));
         } else if (KafkaRecordFormat.is(Kind.ENTRY, record)) {
-            taker.entry(KafkaRecordFormat.entry(record));
+            listener.entry(KafkaRecordFormat.entry(record));
         } else if (KafkaRecordFormat.is(Kind.WRITE, record)) {
-            taker.write(record);
+            listener.write(record);
         }
     }
 
@@ -127,7 +127,7 @@ final class KafkaSubscription implements Subscription, Runnable {
             if (!ended) {
                 ended = true;
                 if (why != null) {
-                    taker.ended(why);
+                    listener.ended(why);
                 }
             }
         } finally {

@@ -12,7 +12,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.Test;
 
-/** Which faults of Kafka are waited for. */
+/** Tests which of Kafka's failures count as transient. */
 final class KafkaErrorsTest {
     private final KafkaErrors errors = new KafkaErrors(
             KafkaAddress.of(BackendUri.parse("kafka://localhost")),
@@ -20,7 +20,7 @@ final class KafkaErrorsTest {
             new LoginBackoff(TimeSource.system()));
 
     @Test
-    void brokersThatAreAwayAreWaitedFor() {
+    void unreachableBrokersAreATransientFailure() {
         assertThat(errors.unavailable(new TimeoutException("no node")).mayPass())
                 .isTrue();
         assertThat(errors.unavailable(new NotEnoughReplicasException("one of two"))
@@ -29,7 +29,7 @@ final class KafkaErrorsTest {
     }
 
     @Test
-    void whatLastsIsNot() {
+    void authenticationAndAuthorizationFailuresArePermanent() {
         assertThat(errors.unavailable(new SaslAuthenticationException("wrong password"))
                         .mayPass())
                 .isFalse();

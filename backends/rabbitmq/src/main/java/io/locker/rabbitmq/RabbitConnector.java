@@ -20,15 +20,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes connections, whose threads are those of one backend and end soon after they have nothing to do. */
+/** Opens connections. Their threads belong to one backend, and end soon after they become idle. */
 final class RabbitConnector {
-    /** What the connections are called in RabbitMQ's list. */
+    /** The name under which RabbitMQ lists the connections. */
     private static final String CLIENT_NAME = "locker";
 
     /** In seconds. Long enough for a connection to outlast a pause that the default lease outlasts. */
     private static final int HEARTBEAT = 30;
 
-    /** A busy broker can take this many nanoseconds for one step of connecting, and starting over would not help. */
+    /**
+     * A busy broker can take this long, in nanoseconds, for one step of connecting, and starting over would not help.
+     */
     private static final long MIN_CONNECT_SILENCE = 1_000_000_000L;
 
     private static final long IDLE_SECONDS = 1;
@@ -45,10 +47,10 @@ final class RabbitConnector {
     private volatile @Nullable RabbitSocket latest;
 
     /**
-     * A connection.
+     * A connection and its socket.
      *
      * @param connection the connection
-     * @param socket what carries it, to be closed if the other side takes nothing any more
+     * @param socket its socket, which is closed directly if the broker stops reading
      */
     record ConnectionWithSocket(Connection connection, RabbitSocket socket) {}
 
@@ -88,7 +90,7 @@ final class RabbitConnector {
         return socket;
     }
 
-    /** Aborts the current attempt to connect if it has made no progress for so many nanoseconds. */
+    /** Aborts the current attempt to connect if it has made no progress for the given nanoseconds. */
     void abortIfSilent(long silence) {
         RabbitSocket socket = latest;
         if (socket != null && socket.isSilentFor(Math.max(silence, MIN_CONNECT_SILENCE))) {
@@ -117,7 +119,7 @@ final class RabbitConnector {
         factory.setUsername(location.login().user());
         factory.setPassword(password);
         factory.setVirtualHost(location.vhost());
-        // A connection that is lost has to be told, not to be hidden.
+        // A lost connection must be reported, and automatic recovery would hide it.
         factory.setAutomaticRecoveryEnabled(false);
         factory.setTopologyRecoveryEnabled(false);
         factory.setRequestedHeartbeat(HEARTBEAT);

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The delivery to one follower, on a thread of its own. */
+/** Delivers entries to one follower, on a dedicated thread. */
 final class RabbitSubscription implements Subscription {
     private static final long PATIENCE = TimeUnit.MINUTES.toNanos(1);
 
@@ -38,10 +38,10 @@ final class RabbitSubscription implements Subscription {
     }
 
     /**
-     * Begins.
+     * Starts a subscription.
      *
      * @param from the first offset to deliver
-     * @param end the offset behind the last message that is known; one beyond it RabbitMQ would never deliver
+     * @param end the offset after the last known message; RabbitMQ would never deliver from a later one
      */
     static RabbitSubscription begin(RabbitLogConnection link, long from, long end, Follower follower)
             throws IOException {
@@ -76,7 +76,7 @@ final class RabbitSubscription implements Subscription {
         }
     }
 
-    /** Delivers it if it is an entry; says whether to go on. */
+    /** Delivers a message if it is an entry, and returns whether to continue. */
     private boolean take(Arrival arrival, boolean forgotten) {
         calling.lock();
         try {
@@ -102,15 +102,15 @@ final class RabbitSubscription implements Subscription {
     }
 
     /**
-     * Says whether entries before an offset may be gone. RabbitMQ numbers notes of its own too, such as one at the
-     * beginning of each file, and delivers none of them. As it forgets from the beginning on, nothing is gone while
-     * something that lies before is still there.
+     * Returns whether entries before an offset may have been dropped. A gap alone does not show that: RabbitMQ also
+     * gives offsets to internal records, such as one at the start of each segment, and never delivers them. It drops
+     * the oldest messages first, so nothing is lost while an earlier message still exists.
      */
     private boolean hasForgotten(long offset) {
         return link.first() >= (next == begin ? offset : next);
     }
 
-    /** What a later version wrote is passed on as it is, so that it is refused. */
+    /** A message of a later version counts as an entry, so that the participant sees and refuses it. */
     private boolean isEntry(RabbitMessage message) {
         return message.kind() == Kind.UNKNOWN
                 || (message.kind() == Kind.ENTRY && message.made() == link.logCreatedAt());
@@ -129,7 +129,7 @@ final class RabbitSubscription implements Subscription {
         }
     }
 
-    /** Whether nobody is delivered to any more, though messages may still arrive. */
+    /** Returns whether delivery has stopped, although messages may still arrive. */
     boolean isStopped() {
         return stopped;
     }

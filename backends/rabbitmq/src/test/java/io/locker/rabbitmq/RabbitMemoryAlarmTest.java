@@ -13,7 +13,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A broker that has too little memory takes no messages until it has more. */
+/** Tests a broker that blocks publishers during a memory alarm. */
 @Tag("slow")
 final class RabbitMemoryAlarmTest {
     private static final Duration SHORT = Duration.ofSeconds(2);
@@ -21,7 +21,7 @@ final class RabbitMemoryAlarmTest {
     private final RabbitControl control = new RabbitControl();
 
     @Test
-    void whoeverSendsIsToldAndGoesOnWhenItIsOver() throws Exception {
+    void anAppendFailsDuringTheAlarmAndSucceedsAfterIt() throws Exception {
         try (TestServer server = TestServers.own(control.launchConfig());
                 LogBackend log = RabbitTestStream.open(server.url(), SHORT)) {
             log.append("a");

@@ -12,28 +12,31 @@ import org.jspecify.annotations.Nullable;
 /** Finds the node that serves. Each {@link LeaderSearch} begins with the node that served last. */
 final class LeaderFinder {
     private final RemoteAddress location;
-    private final ConnectionContext around;
+    private final ConnectionContext context;
     private final LoginBackoff logins;
     private volatile @Nullable HostPort last;
     private volatile boolean closed;
 
-    LeaderFinder(RemoteAddress location, ConnectionContext around) {
+    LeaderFinder(RemoteAddress location, ConnectionContext context) {
         this.location = location;
-        this.around = around;
-        logins = new LoginBackoff(around.time());
+        this.context = context;
+        logins = new LoginBackoff(context.time());
     }
 
-    /** Opens a connection. Looks until a node serves or the time is over; fails at once if no node was ever there. */
+    /**
+     * Opens a connection. Searches until a node serves or the timeout expires; fails at once if no node was ever
+     * reached.
+     */
     RemoteConnection find(Duration within) {
         List<HostPort> order = new ArrayList<>(location.nodes());
         HostPort served = last;
         if (served != null) {
             order.add(0, served);
         }
-        String token = around.token().text();
+        String token = context.token().text();
         logins.check(token);
-        long deadline = around.time().nanos() + within.toNanos();
-        try (LeaderSearch search = new LeaderSearch(location, around, deadline, () -> closed)) {
+        long deadline = context.time().nanos() + within.toNanos();
+        try (LeaderSearch search = new LeaderSearch(location, context, deadline, () -> closed)) {
             RemoteConnection connection = search.run(order, served != null);
             last = connection.node();
             logins.succeeded();

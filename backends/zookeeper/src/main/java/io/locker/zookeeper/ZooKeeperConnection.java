@@ -36,7 +36,10 @@ import org.jspecify.annotations.Nullable;
 final class ZooKeeperConnection implements AutoCloseable {
     static final int READS_PER_REQUEST = 200;
 
-    /** A younger client reconnects by itself, with pauses, so a server that drops every connection is not flooded. */
+    /**
+     * A client younger than this reconnects by itself, with pauses, so a server that drops every connection is not
+     * flooded.
+     */
     private static final long MIN_AGE_TO_REPLACE = TimeUnit.SECONDS.toNanos(1);
 
     private final ZooKeeperAddress address;

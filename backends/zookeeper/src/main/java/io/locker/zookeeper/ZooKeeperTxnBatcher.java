@@ -24,13 +24,13 @@ import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 
 /**
- * Commits lists of operations, each all or nothing. What threads submit while a multi is under way goes into the next
- * multi together.
+ * Commits lists of operations, each atomically. The lists that threads submit while a multi is in flight go into the
+ * next multi together.
  *
- * <p>Every multi ends with a write to the clock znode, whose stat tells the zxid and the leader's time.
+ * <p>Every multi ends with a write to the clock znode, whose stat gives the zxid and the leader's time.
  *
  * <p>A multi cannot both write and read. But ZooKeeper handles the requests of a session in order, so reads that are
- * sent right behind a transaction see it, and cost no further round trip.
+ * sent right after a transaction see it, and cost no further round trip.
  */
 final class ZooKeeperTxnBatcher {
     /** A server drops the connection at a request above jute.maxbuffer, by default 1 MiB. */
@@ -53,7 +53,7 @@ final class ZooKeeperTxnBatcher {
      * A committed transaction.
      *
      * @param results what each operation returned, the write to the clock last
-     * @param reads what the reads behind it returned; empty if they failed for another reason than an absent znode
+     * @param reads what the reads after it returned; empty if they failed for another reason than an absent znode
      */
     record Commit(List<OpResult> results, List<OpResult> reads) {
         Stat stat(int operation) {
@@ -94,7 +94,7 @@ final class ZooKeeperTxnBatcher {
         return commitAndRead(ops, List.of(), deadline);
     }
 
-    /** As {@link #commit}, with reads behind the transaction. */
+    /** As {@link #commit}, with reads that follow the transaction. */
     Optional<Commit> commitAndRead(List<Op> ops, List<Op> reads, long deadline) {
         Reply reply = connection.send(deadline, submission(ops, reads));
         if (ZooKeeperErrors.isUnanswered(reply.code())) {
@@ -106,7 +106,7 @@ final class ZooKeeperTxnBatcher {
         return outcome(ops, reply);
     }
 
-    /** As {@link #commit}, for a transaction that does no harm if it is made twice. */
+    /** As {@link #commit}, for an idempotent transaction. */
     Optional<Commit> commitIdempotent(List<Op> ops, long deadline) {
         return outcome(ops, connection.sendIdempotent(deadline, submission(ops, List.of())));
     }
@@ -134,7 +134,7 @@ final class ZooKeeperTxnBatcher {
     void catchUp(long deadline) {
         AtomicBoolean probed = new AtomicBoolean();
         revisions.catchUp(deadline, () -> {
-            // The first write goes alone: it may show that the gap is too large to close.
+            // The first write is sent alone, because it may show that the gap is too large to close.
             int writes = probed.getAndSet(true) ? CATCH_UP_WRITES_IN_FLIGHT : 1;
             ZooKeeper client = connection.client(deadline);
             for (int i = 1; i < writes; i++) {
@@ -185,7 +185,7 @@ final class ZooKeeperTxnBatcher {
         return (client, reply) -> submit(new Pending(client, ops, reads, bytes, reply));
     }
 
-    /** Estimates the room that operations take in a request. */
+    /** Estimates the size of operations in a request, in bytes. */
     static long bytes(List<Op> ops) {
         return ops.stream()
                 .mapToLong(op -> (long) OP_BYTES + op.getPath().length() + dataBytes(op))
@@ -302,7 +302,7 @@ final class ZooKeeperTxnBatcher {
             } else if (batch.size() == 1 || all.isEmpty()) {
                 transaction.reply().complete(reply);
             } else {
-                // The server rolled back all of the multi for the sake of one; each gets an answer of its own.
+                // One transaction made the server roll back the whole multi, so each is sent again separately.
                 send(List.of(transaction), () -> {});
             }
         }

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A node with TLS and access control, and a user who may do with locks whatever there is to do. */
+/** A node with TLS and access control, and a user who has all permissions for locks. */
 public final class SecuredNode implements AutoCloseable {
     private final Path folder;
     private final NodeAddress address = TestCluster.freeAddress();
@@ -51,7 +51,7 @@ public final class SecuredNode implements AutoCloseable {
         return "lockers://" + address.grpc() + "?ca=" + authority.ca() + "&tokenFile=" + folder.resolve("token");
     }
 
-    /** Names what is left in the table. */
+    /** Describes what remains in the table. */
     List<String> leftovers() {
         ServerStatus.Counts table = server.status().table();
         List<String> left = new ArrayList<>();

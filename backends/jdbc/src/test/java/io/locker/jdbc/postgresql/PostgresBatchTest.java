@@ -187,10 +187,10 @@ final class PostgresBatchTest {
         } finally {
             testSchema.run("drop owned by SCHEMA", "drop role SCHEMA");
         }
-        assertThat(testSchema.look(function)).containsExactly("f");
+        assertThat(testSchema.queryColumn(function)).containsExactly("f");
 
         testSchema.open().close();
 
-        assertThat(testSchema.look(function)).containsExactly("t");
+        assertThat(testSchema.queryColumn(function)).containsExactly("t");
     }
 }

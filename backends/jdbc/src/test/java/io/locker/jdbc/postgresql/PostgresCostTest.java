@@ -220,7 +220,7 @@ final class PostgresCostTest {
                 Await.until(
                         "the dead are gone",
                         () -> testSchema
-                                .look("select id from SCHEMA.locker_session where id like 'dead%'")
+                                .queryColumn("select id from SCHEMA.locker_session where id like 'dead%'")
                                 .isEmpty());
             }
         }

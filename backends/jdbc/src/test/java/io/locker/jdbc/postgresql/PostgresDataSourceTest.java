@@ -150,7 +150,7 @@ final class PostgresDataSourceTest {
                 Set<String> listeners = new HashSet<>();
                 Await.until(
                         "another connection listens",
-                        () -> listeners.addAll(testSchema.look(listener)) && listeners.size() > 1);
+                        () -> listeners.addAll(testSchema.queryColumn(listener)) && listeners.size() > 1);
 
                 store.post(NAME, List.of("claim"), Set.of("waiter"));
 
@@ -228,7 +228,7 @@ final class PostgresDataSourceTest {
         }
         String query = "select count(*) from pg_stat_activity where query like '%" + testSchema.schema() + "%'"
                 + " and pid <> pg_backend_pid()";
-        Await.until("all are closed", () -> testSchema.look(query).equals(List.of("0")));
+        Await.until("all are closed", () -> testSchema.queryColumn(query).equals(List.of("0")));
     }
 
     /** A data source that is bound to the thread's transaction returns such connections. */

@@ -35,7 +35,9 @@ final class PostgresExaminerTest {
 
     private static void set(PostgresTestSchema schema, String setting, String value) {
         schema.run("alter system set " + setting + " = '" + value + "'", "select pg_reload_conf()");
-        Await.until("the setting applies", () -> schema.look("show " + setting).equals(List.of(value)));
+        Await.until(
+                "the setting applies",
+                () -> schema.queryColumn("show " + setting).equals(List.of(value)));
     }
 
     @Test
@@ -57,7 +59,7 @@ final class PostgresExaminerTest {
                                     Check.CLOCK)));
             assertThat(findings(schema)).isEmpty();
             assertThat(examine(schema.address("listen=false")).isSetUp()).isFalse();
-            assertThat(schema.look("select nspname from pg_namespace")).doesNotContain(schema.schema());
+            assertThat(schema.queryColumn("select nspname from pg_namespace")).doesNotContain(schema.schema());
 
             set(schema, "fsync", "off");
             schema.open().close();
@@ -141,7 +143,7 @@ final class PostgresExaminerTest {
     private static void awaitStandbys(PostgresTestSchema schema, List<String> states) {
         Await.until(
                 "the standby streams",
-                () -> schema.look("select sync_state from pg_stat_replication where state = 'streaming'")
+                () -> schema.queryColumn("select sync_state from pg_stat_replication where state = 'streaming'")
                         .equals(states));
     }
 

@@ -126,7 +126,7 @@ final class PostgresFailoverTest {
                         assertThat(store.read(NAME).inbox()).hasSize(round);
                     }
                     lost |= testSchema
-                            .look("select n from later where n = " + round)
+                            .queryColumn("select n from later where n = " + round)
                             .isEmpty();
                 }
             }
@@ -227,7 +227,8 @@ final class PostgresFailoverTest {
                     store.sessions().open(new NewSession("one", timeToLive, "holder"), new WakeRecorder());
                     awaitTables(testSchema, standby);
                     String arrived = "select id from " + testSchema.schema() + ".locker_session";
-                    Await.until("it has arrived", () -> !copy.look(arrived).isEmpty());
+                    Await.until(
+                            "it has arrived", () -> !copy.queryColumn(arrived).isEmpty());
                 }
                 primary.kill();
                 Await.letPass(timeToLive);
@@ -296,7 +297,9 @@ final class PostgresFailoverTest {
             String look = "select to_regclass('" + testSchema.schema() + ".locker_schema')::text";
             Await.until(
                     "the tables have arrived",
-                    () -> !PostgresTestSchema.at(standby.url()).look(look).contains(null));
+                    () -> !PostgresTestSchema.at(standby.url())
+                            .queryColumn(look)
+                            .contains(null));
         }
 
         private Optional<String> failureOf(Runnable call) {

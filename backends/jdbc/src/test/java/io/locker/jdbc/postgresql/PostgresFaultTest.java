@@ -283,7 +283,7 @@ final class PostgresFaultTest {
                     Statement statement = listener.createStatement()) {
                 other.lock("warm").acquire().release();
                 alone.lock("warm").acquire().release();
-                for (String channel : testSchema.look("select channel from SCHEMA.locker_session")) {
+                for (String channel : testSchema.queryColumn("select channel from SCHEMA.locker_session")) {
                     statement.execute("listen \"" + channel + "\"");
                 }
                 for (int i = 0; i < 10; i++) {
@@ -339,14 +339,14 @@ final class PostgresFaultTest {
                 hold.release();
                 Await.get(turn, Duration.ofSeconds(2)).release();
             }
-            assertThat(PostgresTestSchema.at(pooler.url()).look("select pg_listening_channels()"))
+            assertThat(PostgresTestSchema.at(pooler.url()).queryColumn("select pg_listening_channels()"))
                     .isEmpty();
-            assertThat(PostgresTestSchema.at(pooler.url()).look("select name from pg_prepared_statements"))
+            assertThat(PostgresTestSchema.at(pooler.url()).queryColumn("select name from pg_prepared_statements"))
                     .isEmpty();
             Await.until(
                     "no lock for longer than a transaction is left; other tests have some for a moment",
                     () -> testSchema
-                            .look("select locktype from pg_locks where locktype = 'advisory'")
+                            .queryColumn("select locktype from pg_locks where locktype = 'advisory'")
                             .isEmpty());
         }
 

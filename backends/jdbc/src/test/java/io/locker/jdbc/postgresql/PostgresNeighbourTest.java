@@ -87,7 +87,7 @@ final class PostgresNeighbourTest {
         Set<String> seen = new HashSet<>();
         Await.until(Await.EVENTUALLY, "requests time out", () -> {
             assertThat(succeeds(request)).isFalse();
-            seen.addAll(place.look(query));
+            seen.addAll(place.queryColumn(query));
             return seen.size() >= count;
         });
     }
@@ -115,7 +115,8 @@ final class PostgresNeighbourTest {
 
             repeatUntilSeen(3, schema, waiting, () -> store.read(NAME));
 
-            Await.until("only the last one waits", () -> schema.look(waiting).size() <= 1);
+            Await.until(
+                    "only the last one waits", () -> schema.queryColumn(waiting).size() <= 1);
             blocker.rollback();
             Await.until("the client recovers", () -> succeeds(() -> store.read(NAME)));
         }
@@ -159,16 +160,18 @@ final class PostgresNeighbourTest {
 
                 if (allClientsConfirm) {
                     Await.until(
-                            "only the last one waits", () -> place.look(waiting).size() <= 1);
-                    assertThatThrownBy(() -> store.read(new LockName(place.look("select name from SCHEMA.locker_lock")
-                                    .get(0))))
+                            "only the last one waits",
+                            () -> place.queryColumn(waiting).size() <= 1);
+                    assertThatThrownBy(() ->
+                                    store.read(new LockName(place.queryColumn("select name from SCHEMA.locker_lock")
+                                            .get(0))))
                             .isInstanceOf(BackendUnavailableException.class);
                 } else {
                     for (int i = 0; i < 3; i++) {
                         assertThatThrownBy(write::run).isInstanceOf(BackendUnavailableException.class);
                     }
-                    assertThat(place.look(waiting)).hasSize(2);
-                    assertThat(place.look("select name from SCHEMA.locker_lock"))
+                    assertThat(place.queryColumn(waiting)).hasSize(2);
+                    assertThat(place.queryColumn("select name from SCHEMA.locker_lock"))
                             .isEmpty();
                 }
             }
@@ -210,7 +213,7 @@ final class PostgresNeighbourTest {
             store.read(NAME);
             Await.until(
                     "the server closes the connection",
-                    () -> schema.look(connected).isEmpty());
+                    () -> schema.queryColumn(connected).isEmpty());
 
             assertThat(write(store, "a")).isTrue();
         }

@@ -21,7 +21,7 @@ abstract class PostgresOutageBase extends OutageContract {
     @Override
     protected int openConnections(TestServer server, FaultProxy proxy) {
         return PostgresTestSchema.on(server)
-                .look("select pid from pg_stat_activity where application_name = 'locker'")
+                .queryColumn("select pid from pg_stat_activity where application_name = 'locker'")
                 .size();
     }
 

@@ -31,7 +31,7 @@ final class PostgresOutageContractTest extends PostgresOutageBase {
         database.run("alter system set synchronous_standby_names = '" + names + "'", "select pg_reload_conf()");
         Await.until(
                 "the server has the setting",
-                () -> database.look("show synchronous_standby_names").contains(names));
+                () -> database.queryColumn("show synchronous_standby_names").contains(names));
     }
 
     @Override
@@ -57,13 +57,13 @@ final class PostgresOutageContractTest extends PostgresOutageBase {
                 address,
                 () -> {
                     String written = PostgresTestSchema.on(primary)
-                            .look("select pg_current_wal_lsn()")
+                            .queryColumn("select pg_current_wal_lsn()")
                             .get(0);
                     PostgresTestSchema successor = PostgresTestSchema.on(standby);
                     Await.until(
                             "the standby has caught up",
                             () -> successor
-                                    .look("select pg_last_wal_replay_lsn() >= '" + written + "'")
+                                    .queryColumn("select pg_last_wal_replay_lsn() >= '" + written + "'")
                                     .contains("t"));
                     primary.freeze();
                     successor.run("select pg_promote()");

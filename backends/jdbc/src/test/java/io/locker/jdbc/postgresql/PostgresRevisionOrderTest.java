@@ -111,7 +111,7 @@ final class PostgresRevisionOrderTest {
     }
 
     private List<Long> noted() {
-        return testSchema.look("select revision from SCHEMA.noted order by place").stream()
+        return testSchema.queryColumn("select revision from SCHEMA.noted order by place").stream()
                 .map(Long::valueOf)
                 .toList();
     }

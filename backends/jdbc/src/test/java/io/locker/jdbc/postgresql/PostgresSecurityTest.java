@@ -79,7 +79,7 @@ final class PostgresSecurityTest {
             Await.until(
                     "the server asks",
                     () -> testSchema
-                            .look("select count(*) from pg_hba_file_rules"
+                            .queryColumn("select count(*) from pg_hba_file_rules"
                                     + " where user_name = '{me}' and auth_method = 'scram-sha-256'")
                             .equals(List.of("1")));
 
@@ -139,8 +139,9 @@ final class PostgresSecurityTest {
                 Await.until(
                         "bob waits",
                         () -> alice.lock("orders/42").inspect().waiters().size() == 1);
-                assertThat(testSchema.look("select distinct ssl from pg_stat_ssl join pg_stat_activity using (pid)"
-                                + " where application_name = 'locker'"))
+                assertThat(testSchema.queryColumn(
+                                "select distinct ssl from pg_stat_ssl join pg_stat_activity using (pid)"
+                                        + " where application_name = 'locker'"))
                         .containsExactly("t");
                 hold.release();
 
@@ -198,7 +199,7 @@ final class PostgresSecurityTest {
 
             try (StoreBackend store = PostgresTestSchema.open(address, Await.SOON)) {
                 assertThat(store.names("", "", 1)).isEmpty();
-                assertThat(testSchema.look(
+                assertThat(testSchema.queryColumn(
                                 "select distinct client_dn is not null from pg_stat_ssl join pg_stat_activity"
                                         + " using (pid) where application_name = 'locker'"))
                         .containsExactly("t");
@@ -221,7 +222,8 @@ final class PostgresSecurityTest {
             give(made.key());
             testSchema.run("alter system set ssl = on", "select pg_reload_conf()");
             Await.until(
-                    "the server speaks TLS", () -> testSchema.look("show ssl").equals(List.of("on")));
+                    "the server speaks TLS",
+                    () -> testSchema.queryColumn("show ssl").equals(List.of("on")));
         }
 
         /** The server writes the file itself, so that it is its owner. */

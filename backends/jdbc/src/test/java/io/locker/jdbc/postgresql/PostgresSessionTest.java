@@ -45,8 +45,8 @@ final class PostgresSessionTest {
         Await.until(
                 "a request waits for the row",
                 () -> !testSchema
-                        .look("select pid from pg_stat_activity" + " where wait_event_type = 'Lock' and query like '%"
-                                + testSchema.schema() + "%'")
+                        .queryColumn("select pid from pg_stat_activity"
+                                + " where wait_event_type = 'Lock' and query like '%" + testSchema.schema() + "%'")
                         .isEmpty());
     }
 
@@ -54,7 +54,7 @@ final class PostgresSessionTest {
         Await.until(
                 "somebody waits for " + name,
                 () -> !testSchema
-                        .look("select name from SCHEMA.locker_inbox where name = '"
+                        .queryColumn("select name from SCHEMA.locker_inbox where name = '"
                                 + name + "' union all select name from SCHEMA.locker_lock where name = '" + name
                                 + "' and document like E'%\\nwait %'")
                         .isEmpty());

@@ -151,7 +151,8 @@ final class PostgresSettingsTest {
             String mine = "select pid from pg_stat_activity where application_name = 'locker' and query like '%"
                     + testSchema.schema() + "%'";
             Await.until(
-                    "the idle connection was ended", () -> testSchema.look(mine).isEmpty());
+                    "the idle connection was ended",
+                    () -> testSchema.queryColumn(mine).isEmpty());
 
             assertThat(store.read(NAME).isEmpty()).isTrue();
         }

@@ -106,7 +106,7 @@ final class PostgresSignedWakeUpTest {
                 assertThat(row.next()).isTrue();
                 assertThat(row.getString(1)).isNull();
             }
-            assertThat(testSchema.look("select " + column)).doesNotContainNull();
+            assertThat(testSchema.queryColumn("select " + column)).doesNotContainNull();
         } finally {
             testSchema.run("drop owned by SCHEMA", "drop role SCHEMA");
         }

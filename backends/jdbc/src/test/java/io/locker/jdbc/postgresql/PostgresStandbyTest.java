@@ -100,10 +100,12 @@ final class PostgresStandbyTest {
 
         private void awaitStandby() {
             String arrived = "select pg_last_wal_replay_lsn() >= '"
-                    + testSchema.look("select pg_current_wal_lsn()").get(0) + "'::pg_lsn";
+                    + testSchema.queryColumn("select pg_current_wal_lsn()").get(0) + "'::pg_lsn";
             Await.until(
                     "the standby has all of it",
-                    () -> PostgresTestSchema.at(standby.url()).look(arrived).contains("t"));
+                    () -> PostgresTestSchema.at(standby.url())
+                            .queryColumn(arrived)
+                            .contains("t"));
         }
 
         @Test
@@ -152,13 +154,13 @@ final class PostgresStandbyTest {
             Await.until(
                     "the standby follows",
                     () -> !testSchema
-                            .look("select pid from pg_stat_replication where state = 'streaming'")
+                            .queryColumn("select pid from pg_stat_replication where state = 'streaming'")
                             .isEmpty());
             testSchema.run("alter system set synchronous_standby_names = '*'", "select pg_reload_conf()");
             Await.until(
                     "the standby is waited for",
                     () -> testSchema
-                            .look("select sync_state from pg_stat_replication")
+                            .queryColumn("select sync_state from pg_stat_replication")
                             .contains("sync"));
         }
 
@@ -199,7 +201,7 @@ final class PostgresStandbyTest {
                 assertThatThrownBy(() -> Await.get(endWaits(call, waits)))
                         .hasCauseInstanceOf(OutcomeUnknownException.class);
                 // The write is visible to all, but a promotion would undo it.
-                assertThat(testSchema.look("select document from SCHEMA.locker_lock"))
+                assertThat(testSchema.queryColumn("select document from SCHEMA.locker_lock"))
                         .containsExactly("next");
                 assertThatThrownBy(() -> other.read(NAME)).isInstanceOf(BackendUnavailableException.class);
                 assertThatThrownBy(() -> swap(other, revision, "lost")).isInstanceOf(LockException.class);
@@ -248,9 +250,9 @@ final class PostgresStandbyTest {
                 AtomicInteger ended = new AtomicInteger();
                 Await.until("waits are ended, and the grant is in the table", () -> {
                     String end = "select pg_cancel_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'";
-                    return ended.addAndGet(testSchema.look(end).size()) > 5
+                    return ended.addAndGet(testSchema.queryColumn(end).size()) > 5
                             && testSchema
-                                            .look("select document from SCHEMA.locker_lock")
+                                            .queryColumn("select document from SCHEMA.locker_lock")
                                             .size()
                                     == 1;
                 });

@@ -135,7 +135,7 @@ final class PostgresTestSchema implements AutoCloseable {
     }
 
     /** The first column of all rows, as text; {@code SCHEMA} stands for the schema. */
-    List<String> look(String sql) {
+    List<String> queryColumn(String sql) {
         try (Connection connection = connect();
                 Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery(sql.replace("SCHEMA", schema))) {
@@ -161,15 +161,15 @@ final class PostgresTestSchema implements AutoCloseable {
     }
 
     List<String> notedCommits() {
-        return look("select what from SCHEMA.commits order by place");
+        return queryColumn("select what from SCHEMA.commits order by place");
     }
 
     /** Returns the rows of all tables, except the permanent ones. */
     List<String> rows() {
-        if (look("select to_regclass('SCHEMA.locker_lock')::text").contains(null)) {
+        if (queryColumn("select to_regclass('SCHEMA.locker_lock')::text").contains(null)) {
             return List.of();
         }
-        return look("select 'lock ' || name from SCHEMA.locker_lock union all"
+        return queryColumn("select 'lock ' || name from SCHEMA.locker_lock union all"
                 + " select 'inbox ' || name || ' ' || request from SCHEMA.locker_inbox union all"
                 + " select 'session ' || id || ' ' || holder from SCHEMA.locker_session");
     }
@@ -177,7 +177,9 @@ final class PostgresTestSchema implements AutoCloseable {
     /** Removes the schema with all that is in it; one that is used again is only emptied. */
     @Override
     public void close() {
-        if (usedAgain && !look("select to_regclass('SCHEMA.locker_lock')::text").contains(null)) {
+        if (usedAgain
+                && !queryColumn("select to_regclass('SCHEMA.locker_lock')::text")
+                        .contains(null)) {
             run("truncate SCHEMA.locker_lock, SCHEMA.locker_inbox, SCHEMA.locker_session");
             USED.add(this);
             return;
@@ -218,7 +220,7 @@ final class PostgresTestSchema implements AutoCloseable {
             Await.until(
                     "a request waits",
                     () -> !testSchema
-                            .look("select " + call + " from pg_stat_activity where wait_event = 'advisory'"
+                            .queryColumn("select " + call + " from pg_stat_activity where wait_event = 'advisory'"
                                     + " and query like '%" + testSchema.schema() + "%'")
                             .isEmpty());
         }

@@ -38,7 +38,9 @@ final class PostgresUnflushedReleaseTest {
 
     private boolean beat() {
         return store.sessions()
-                .beat(testSchema.look("select id from SCHEMA.locker_session").get(0));
+                .beat(testSchema
+                        .queryColumn("select id from SCHEMA.locker_session")
+                        .get(0));
     }
 
     /** Puts the tables into the state that a crash leaves if it loses the last commit. */
@@ -97,11 +99,11 @@ final class PostgresUnflushedReleaseTest {
             PostgresTestSchema own = PostgresTestSchema.on(server);
             StoreBackend deaf = PostgresTestSchema.open(own.address("listen=false"), LONG);
             try (Locker first = Locker.using(deaf, LockerOptions.defaults().withLease(LONG))) {
-                String walWriter = own.look("select pid from pg_stat_activity where backend_type = 'walwriter'")
+                String walWriter = own.queryColumn("select pid from pg_stat_activity where backend_type = 'walwriter'")
                         .get(0);
                 Hold hold = first.lock(NAME.value()).acquire();
                 String session =
-                        own.look("select id from SCHEMA.locker_session").get(0);
+                        own.queryColumn("select id from SCHEMA.locker_session").get(0);
                 Signals.send("STOP", Long.parseLong(walWriter));
                 hold.release();
                 server.kill();
