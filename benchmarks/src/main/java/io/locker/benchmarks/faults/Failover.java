@@ -51,7 +51,7 @@ final class Failover {
     private void takeOut(TestServer leader, Runnable fault) {
         long began = System.nanoTime();
         fault.run();
-        Await.letPass(DETECTION_TIME);
+        Await.letPass(DETECTION_TIME.minusNanos(System.nanoTime() - began));
         servers.promoteStandby();
         Await.letPass(absence.minusNanos(System.nanoTime() - began));
         servers.bringBack(leader);
