@@ -1,6 +1,10 @@
 package io.locker.server.raft;
 
+import com.alipay.remoting.Connection;
+import com.alipay.remoting.ConnectionPool;
+import com.alipay.remoting.DefaultConnectionManager;
 import com.alipay.sofa.jraft.error.RemotingException;
+import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
 import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
@@ -10,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -50,6 +55,60 @@ final class PeerRpcClient extends BoltRpcClient {
             throw new RemotingException(e.getCause());
         } catch (TimeoutException e) {
             throw new RemotingException("The node has not responded yet. node=" + node, e);
+        }
+    }
+
+    @Override
+    public void invokeAsync(
+            Endpoint node, Object request, @Nullable InvokeContext context, InvokeCallback callback, long timeoutMs)
+            throws InterruptedException, RemotingException {
+        try {
+            super.invokeAsync(node, request, context, callback, timeoutMs);
+        } catch (RemotingException e) {
+            discardDeadPools();
+            throw e;
+        }
+    }
+
+    @Override
+    public boolean checkConnection(Endpoint node) {
+        return checkConnection(node, false);
+    }
+
+    @Override
+    public boolean checkConnection(Endpoint node, boolean createIfAbsent) {
+        boolean usable = super.checkConnection(node, createIfAbsent);
+        if (!usable) {
+            discardDeadPools();
+        }
+        return usable;
+    }
+
+    /**
+     * Lets the next request connect again to each node whose connections are all closed.
+     *
+     * <p>Bolt connects only if it has no pool for a node, and removes the pool when its connection closes. It misses a
+     * connection that closes before it is in the pool, and then keeps the useless pool for ten minutes. That happens if
+     * a proxy accepts the connection for a node that is down, or if the node stops just after it has accepted.
+     */
+    private void discardDeadPools() {
+        if (getRpcClient().getConnectionManager() instanceof DefaultConnectionManager manager) {
+            manager.getConnPools().values().removeIf(PeerRpcClient::isDead);
+        }
+    }
+
+    private static boolean isDead(Future<ConnectionPool> creation) {
+        if (!creation.isDone()) {
+            return false;
+        }
+        try {
+            ConnectionPool pool = creation.get();
+            return pool.isAsyncCreationDone() && pool.getAll().stream().noneMatch(Connection::isFine);
+        } catch (ExecutionException e) {
+            return false; // Bolt removes a pool that it could not create
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
