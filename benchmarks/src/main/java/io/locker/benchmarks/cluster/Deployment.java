@@ -1,7 +1,11 @@
 package io.locker.benchmarks.cluster;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.locker.testkit.Await;
 import io.locker.testkit.server.TestServer;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,11 +23,35 @@ public interface Deployment extends AutoCloseable {
     /** Returns whether there is one leader, and the deployment would survive its failure. */
     boolean isHealthy();
 
+    /** Returns what the servers say about their health, for the message of a failure. */
+    default String describeHealth() {
+        return "unknown";
+    }
+
+    /** Waits until the deployment is healthy. A failure carries the servers' logs, which {@link #close} deletes. */
     default void awaitHealthy() {
-        Await.until(Duration.ofSeconds(90), "the servers of " + address() + " are healthy", () -> {
-            Await.letPass(Duration.ofMillis(250)); // a check is too costly to repeat at once
-            return isHealthy();
-        });
+        try {
+            Await.until(Duration.ofSeconds(90), "the servers are healthy", () -> {
+                Await.letPass(Duration.ofMillis(250)); // a check is too costly to repeat at once
+                return isHealthy();
+            });
+        } catch (Await.OutOfTime e) {
+            List<String> logs = servers().stream().map(Deployment::endOfLog).toList();
+            throw new IllegalStateException(
+                    "The servers did not become healthy. address=" + address() + " health=" + describeHealth()
+                            + " logs=" + logs,
+                    e);
+        }
+    }
+
+    private static String endOfLog(TestServer server) {
+        try {
+            List<String> lines = Files.readAllLines(server.directory().resolve("server.log"), ISO_8859_1);
+            return "\n" + server + "\n"
+                    + String.join("\n", lines.subList(Math.max(0, lines.size() - 30), lines.size()));
+        } catch (IOException e) {
+            return e.toString();
+        }
     }
 
     /** Replaces a failed leader. Does nothing if the servers elect one themselves. */

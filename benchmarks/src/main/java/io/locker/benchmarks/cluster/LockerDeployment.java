@@ -99,8 +99,17 @@ public final class LockerDeployment implements Deployment {
     /** Makes the check of {@code locker cluster status --check}. */
     @Override
     public boolean isHealthy() {
+        return health().isHealthy();
+    }
+
+    @Override
+    public String describeHealth() {
+        return health().toString();
+    }
+
+    private ClusterAdminClient.Health health() {
         try (ClusterAdminClient admin = ClusterAdminClient.open(address(), STATUS_TIMEOUT)) {
-            return admin.health().isHealthy();
+            return admin.health();
         }
     }
 

@@ -85,7 +85,7 @@ public final class FaultMatrixTrial implements Trial {
                 runs.add(CompletableFuture.runAsync(() -> run(contestant, matrix, scratch, onStart), threads)
                         .whenComplete((done, failure) -> {
                             started.complete(false);
-                            report.print(contestant.title() + (failure == null ? " is done." : ": " + failure));
+                            report.print(contestant.title() + (failure == null ? " is done." : " has failed."));
                         }));
                 // One at a time, because thirty JVMs that start together starve each other.
                 report.note(contestant.title() + (started.get() ? " has started." : " failed to start."));
@@ -106,7 +106,7 @@ public final class FaultMatrixTrial implements Trial {
         try (ContestantRun run = new ContestantRun(contestant, plan, matrix, scratch)) {
             run.run(onStart);
         } catch (Exception e) {
-            throw new IllegalStateException("A contestant's run failed. contestant=" + contestant + " cause=" + e, e);
+            throw new IllegalStateException("A contestant's run failed. contestant=" + contestant, e);
         }
     }
 }
