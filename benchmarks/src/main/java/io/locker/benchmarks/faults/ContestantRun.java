@@ -38,6 +38,9 @@ final class ContestantRun implements AutoCloseable {
 
     private static final int SETUP_ATTEMPTS = 5;
 
+    /** Few victims keep taking locks during a failover, because all set-ups share the machine's processors. */
+    private static final int VICTIMS_PER_PROBE = 4;
+
     /** Without a server only two faults apply, so each runs more often. */
     private static final int ROUNDS_WITHOUT_SERVER = 10;
 
@@ -179,7 +182,7 @@ final class ContestantRun implements AutoCloseable {
         CompletableFuture<Injection> injection = new CompletableFuture<>();
         List<Future<Outcome>> observations = new ArrayList<>();
         for (Lane lane : ready) {
-            boolean probes = observations.size() % 2 == 0;
+            boolean probes = observations.size() % VICTIMS_PER_PROBE == 0;
             observations.add(lanes.submit(() -> report(lane.observeFailover(injection, probes))));
         }
         try {
