@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import org.hibernate.Hibernate;
 import org.hibernate.LockMode;
+import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.EntityType;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.OptimisticLockingFailureException;
@@ -65,6 +67,19 @@ final class EntityRefresher {
     boolean isGone(@Nullable Object object) {
         LoadedEntity entity = entities.find(object);
         return entity != null && verdicts.get(entity.instance()) == Verdict.GONE;
+    }
+
+    /** Detaches a deleted entity whose id the method gives to a new one. Until then, a change of it must still fail. */
+    void makeRoomFor(Object created) {
+        var session = entities.session();
+        if (verdicts.containsValue(Verdict.GONE) && Hibernate.isInitialized(created) && entities.find(created) == null) {
+            EntityPersister persister = session.getEntityPersister(null, Hibernate.unproxy(created));
+            Object id = session.getFactory().getPersistenceUnitUtil().getIdentifier(created);
+            Object deleted = id == null ? null : entities.byId(persister.getEntityName(), id);
+            if (isGone(deleted)) {
+                session.detach(deleted);
+            }
+        }
     }
 
     List<EntityReload> reloads() {

@@ -76,7 +76,7 @@ final class EntityScope implements PersistenceContexts.Scope {
     @Override
     public void enter(Object[] arguments) {
         Runnable stopListening = SessionListener.listen(session, this);
-        Runnable stopObserving = QueryObserver.observe(holder, this::use);
+        Runnable stopObserving = QueryObserver.observe(holder, this);
         stopWatching = () -> {
             stopObserving.run();
             stopListening.run();
@@ -101,6 +101,10 @@ final class EntityScope implements PersistenceContexts.Scope {
     /** Returns whether another writer has deleted an entity that the session still contains. */
     boolean isGone(@Nullable Object entity) {
         return refresher.isGone(entity);
+    }
+
+    void beforeSave(Object entity) {
+        refresher.makeRoomFor(entity);
     }
 
     /** Throws JPA's exception, because Spring would not translate its own one during a commit. */

@@ -8,6 +8,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Shows the results of a thread's queries to an observer, before the program gets them. Hibernate fires no event if a
+ * Shows the results of a thread's queries to an {@link EntityScope}, before the program gets them. Hibernate fires no event if a
  * query finds an entity that the session already has, so the thread's entity manager is wrapped instead.
  */
 final class QueryObserver implements InvocationHandler {
@@ -36,18 +37,19 @@ final class QueryObserver implements InvocationHandler {
             "uniqueResult",
             "uniqueResultOptional");
 
+    private static final Set<String> SAVING_METHODS = Set.of("persist", "merge");
+
     private final Object target;
     private final Observation observation;
 
-    /** A query or a stream can outlive the call that created it. */
-    private static final class Observation implements Consumer<@Nullable Object> {
-        private volatile @Nullable Consumer<@Nullable Object> observer;
+    /** The scope, while it is open. A query or a stream can outlive the call that created it. */
+    private static final class Observation {
+        private volatile @Nullable EntityScope scope;
 
-        @Override
-        public void accept(@Nullable Object result) {
-            Consumer<@Nullable Object> current = observer;
-            if (current != null) {
-                current.accept(result);
+        void tell(Consumer<EntityScope> event) {
+            EntityScope open = scope;
+            if (open != null) {
+                event.accept(open);
             }
         }
     }
@@ -57,8 +59,8 @@ final class QueryObserver implements InvocationHandler {
         this.observation = observation;
     }
 
-    /** Starts to observe, and returns the action that stops it. The observer of an outer call pauses meanwhile. */
-    static Runnable observe(EntityManagerHolder holder, Consumer<@Nullable Object> observer) {
+    /** Starts to observe, and returns the action that stops it. The scope of an outer call pauses meanwhile. */
+    static Runnable observe(EntityManagerHolder holder, EntityScope scope) {
         Field field = ENTITY_MANAGER;
         if (field == null || !field.trySetAccessible()) {
             return () -> {};
@@ -69,10 +71,10 @@ final class QueryObserver implements InvocationHandler {
                         ? outer.target
                         : bound;
         Observation observation = new Observation();
-        observation.observer = observer;
+        observation.scope = scope;
         ReflectionUtils.setField(field, holder, wrap(target, observation));
         return () -> {
-            observation.observer = null;
+            observation.scope = null;
             ReflectionUtils.setField(field, holder, bound);
         };
     }
@@ -92,6 +94,10 @@ final class QueryObserver implements InvocationHandler {
         if (ReflectionUtils.isEqualsMethod(method) && arguments != null && arguments[0] == proxy) {
             return true;
         }
+        if (SAVING_METHODS.contains(method.getName()) && arguments != null && arguments.length == 1 && arguments[0] != null) {
+            Object entity = Objects.requireNonNull(arguments[0]);
+            observation.tell(scope -> scope.beforeSave(entity));
+        }
         Object result;
         try {
             result = method.invoke(target, arguments);
@@ -103,10 +109,10 @@ final class QueryObserver implements InvocationHandler {
             return result == target ? proxy : wrap(result, observation);
         }
         if (result instanceof Stream<?> stream) {
-            return stream.peek(observation);
+            return stream.peek(row -> observation.tell(scope -> scope.use(row)));
         }
         if (RESULT_METHODS.contains(method.getName())) {
-            observation.accept(result);
+            observation.tell(scope -> scope.use(result));
         }
         return result;
     }

@@ -198,6 +198,26 @@ class LockedJpaCallerTest {
     }
 
     @Test
+    void aDeletedEntityCanBeCreatedAgainButNotChanged() {
+        APPLICATION.inView(() -> {
+            Item old = entities.find(Item.class, 3);
+            Item other = entities.find(Item.class, 2);
+            APPLICATION.anotherWriter("delete from item");
+            service.lockedTransaction(null, () -> {
+                assertThat(entities.find(Item.class, 2)).isNull();
+                assertThat(entities.find(Item.class, 3)).isNull();
+                Item created = new Item();
+                created.id = old.id;
+                created.label = "again";
+                entities.merge(created);
+            });
+            assertThatThrownBy(() -> APPLICATION.inTransaction(() -> other.amount++))
+                    .isInstanceOf(OptimisticLockingFailureException.class);
+        });
+        assertThat(APPLICATION.sql.queryForList("select label from item", String.class)).containsExactly("again");
+    }
+
+    @Test
     void withoutRefreshTheMethodSeesTheCallersState() {
         APPLICATION.inView(() -> {
             Basket basket = entities.find(Basket.class, 1);
