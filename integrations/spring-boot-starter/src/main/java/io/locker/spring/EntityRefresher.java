@@ -72,7 +72,9 @@ final class EntityRefresher {
     /** Detaches a deleted entity whose id the method gives to a new one. Until then, a change of it must still fail. */
     void makeRoomFor(Object created) {
         var session = entities.session();
-        if (verdicts.containsValue(Verdict.GONE) && Hibernate.isInitialized(created) && entities.find(created) == null) {
+        if (verdicts.containsValue(Verdict.GONE)
+                && Hibernate.isInitialized(created)
+                && entities.find(created) == null) {
             EntityPersister persister = session.getEntityPersister(null, Hibernate.unproxy(created));
             Object id = session.getFactory().getPersistenceUnitUtil().getIdentifier(created);
             Object deleted = id == null ? null : entities.byId(persister.getEntityName(), id);

@@ -19,8 +19,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Shows the results of a thread's queries to an {@link EntityScope}, before the program gets them. Hibernate fires no event if a
- * query finds an entity that the session already has, so the thread's entity manager is wrapped instead.
+ * Shows the results of a thread's queries to an {@link EntityScope}, before the program gets them. Hibernate fires no
+ * event if a query finds an entity that the session already has, so the thread's entity manager is wrapped instead.
  */
 final class QueryObserver implements InvocationHandler {
     /** A second holder would not share the transaction's state, so the existing one is changed. */
@@ -94,7 +94,10 @@ final class QueryObserver implements InvocationHandler {
         if (ReflectionUtils.isEqualsMethod(method) && arguments != null && arguments[0] == proxy) {
             return true;
         }
-        if (SAVING_METHODS.contains(method.getName()) && arguments != null && arguments.length == 1 && arguments[0] != null) {
+        if (SAVING_METHODS.contains(method.getName())
+                && arguments != null
+                && arguments.length == 1
+                && arguments[0] != null) {
             Object entity = Objects.requireNonNull(arguments[0]);
             observation.tell(scope -> scope.beforeSave(entity));
         }

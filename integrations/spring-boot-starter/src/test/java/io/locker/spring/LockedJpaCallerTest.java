@@ -214,7 +214,8 @@ class LockedJpaCallerTest {
             assertThatThrownBy(() -> APPLICATION.inTransaction(() -> other.amount++))
                     .isInstanceOf(OptimisticLockingFailureException.class);
         });
-        assertThat(APPLICATION.sql.queryForList("select label from item", String.class)).containsExactly("again");
+        assertThat(APPLICATION.sql.queryForList("select label from item", String.class))
+                .containsExactly("again");
     }
 
     @Test
