@@ -118,16 +118,16 @@ record Attribute(
         if (Objects.deepEquals(one, other) || isUnfetched(one) || isUnfetched(other)) {
             return true;
         }
-        if (one == null || other == null || type.isEntityType()) {
+        if (type.isEntityType()) {
             return false;
         }
-        if (type.isEqual(one, other)) {
+        if (one != null && other != null && type.isEqual(one, other)) {
             return true;
         }
         if (type instanceof BasicType<?> basic && basic.getValueConverter() != null) {
             return Objects.deepEquals(basic.convertToRelationalValue(one), basic.convertToRelationalValue(other));
         }
-        return type.isMutable() && isDisassembledAlike(one, other, session);
+        return one != null && other != null && type.isMutable() && isDisassembledAlike(one, other, session);
     }
 
     private boolean isDisassembledAlike(Object one, Object other, SessionImplementor session) {

@@ -7,6 +7,7 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Timestamp;
 import java.sql.Types;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,6 +66,9 @@ final class ColumnRounding {
     /** Returns the value as a date with a time or as a time of day, or null if it is neither. */
     @SuppressWarnings("JavaUtilDate") // entities may have such attributes
     static @Nullable Temporal time(@Nullable Object value) {
+        if (value instanceof Timestamp timestamp) {
+            return timestamp.toInstant();
+        }
         if (value instanceof Date date) {
             return Instant.ofEpochMilli(date.getTime());
         }
@@ -74,11 +78,14 @@ final class ColumnRounding {
         return value instanceof Temporal time && time.isSupported(ChronoField.NANO_OF_SECOND) ? time : null;
     }
 
-    /** Drivers do not agree on how to report the precision of a time, so the stored value has to show it. */
+    /**
+     * Drivers do not agree on how to report the precision of a time, so the stored value has to show it: whole seconds,
+     * milliseconds or microseconds.
+     */
     private static boolean isRounded(Temporal known, Temporal stored) {
         long unit = 1_000_000_000;
         while (stored.get(ChronoField.NANO_OF_SECOND) % unit != 0) {
-            unit /= 10;
+            unit /= 1000;
         }
         return Duration.between(known, stored).abs().compareTo(Duration.ofNanos(unit)) < 0;
     }

@@ -93,7 +93,12 @@ final class EntityRefresher {
         reached.forEach(entity -> visited.add(entity.instance()));
         List<LoadedEntity> suspects = reached.stream().filter(this::mayBeStale).toList();
         List<LoadedEntity> reloaded = new ArrayList<>();
-        for (var result : comparison.compare(suspects, entity -> received.contains(entity.instance()))) {
+        suspects.stream()
+                .filter(LoadedEntity::isWhollyWritten)
+                .forEach(entity -> verdicts.put(entity.instance(), Verdict.SAME));
+        List<LoadedEntity> unwritten =
+                suspects.stream().filter(entity -> !entity.isWhollyWritten()).toList();
+        for (var result : comparison.compare(unwritten, entity -> received.contains(entity.instance()))) {
             verdicts.put(result.entity().instance(), result.verdict());
             if (result.verdict() == Verdict.CHANGED && reload(new EntityReload(result))) {
                 reloaded.add(result.entity());
@@ -150,7 +155,7 @@ final class EntityRefresher {
             return false;
         }
         Verdict verdict = verdictOn(element);
-        return collection.isInverse()
+        return (collection.isInverse() || collection.isRestricted())
                 ? verdict == Verdict.CHANGED || verdict == Verdict.GONE
                 : verdict != Verdict.UNKNOWN;
     }

@@ -38,10 +38,12 @@ final class EntityScope implements PersistenceContexts.Scope {
         this.session = session;
         entities = new SessionEntities(session);
         Set<Object> earlier = SessionEntities.newIdentitySet();
-        entities.all().forEach(entity -> earlier.add(entity.instance()));
+        List<LoadedEntity> present = entities.all();
+        present.forEach(entity -> earlier.add(entity.instance()));
         EntityRefresher used = new EntityRefresher(entities, earlier);
         refresher = used;
-        writeCheck = new WriteCheck(entities, each -> earlier.contains(each) && !used.isCurrent(each), olderSnapshot);
+        writeCheck = new WriteCheck(
+                entities, present, each -> earlier.contains(each) && !used.isCurrent(each), olderSnapshot);
     }
 
     static @Nullable SessionImplementor sessionOf(EntityManager manager) {

@@ -106,12 +106,17 @@ final class LoadedCollection {
 
     /** Returns whether the elements store the association, so that Hibernate never writes the collection itself. */
     boolean isInverse() {
-        return persister.isInverse();
+        return persister.isInverse() && !hasPositions();
+    }
+
+    /** Returns whether a condition selects the elements, so that the program can add one that no query will find. */
+    boolean isRestricted() {
+        return persister.getAttributeMapping().hasWhereRestrictions();
     }
 
     /** Returns whether the order of the elements is stored. */
     boolean hasPositions() {
-        return persister.hasIndex() && wrapper instanceof List && !isInverse();
+        return persister.hasIndex() && wrapper instanceof List;
     }
 
     List<Attribute> columns() {

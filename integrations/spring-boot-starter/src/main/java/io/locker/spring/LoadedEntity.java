@@ -1,14 +1,20 @@
 package io.locker.spring;
 
+import jakarta.persistence.SecondaryTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.hibernate.LockMode;
+import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.engine.spi.Status;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.persister.entity.JoinedSubclassEntityPersister;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 
 /**
  * An entity in a Hibernate session. No method sends a statement. Hibernate's own dirty check is avoided because it may
@@ -34,6 +40,17 @@ record LoadedEntity(SessionImplementor session, Object instance, EntityEntry ent
      */
     boolean hasKnownState() {
         return !isReadOnly() || !persister().isMutable();
+    }
+
+    /** Returns whether the current transaction has written all columns, so that no other writer's change is left. */
+    boolean isWhollyWritten() {
+        if (entry.getLockMode() != LockMode.WRITE || !session.isTransactionInProgress()) {
+            return false;
+        }
+        var mapping = MergedAnnotations.from(persister().getMappedClass(), SearchStrategy.SUPERCLASS);
+        return !mapping.isPresent(DynamicUpdate.class)
+                && !mapping.isPresent(SecondaryTable.class)
+                && !(persister() instanceof JoinedSubclassEntityPersister);
     }
 
     /** Returns whether Hibernate itself refuses to overwrite a newer row. */

@@ -94,6 +94,9 @@ final class QueryObserver implements InvocationHandler {
         if (ReflectionUtils.isEqualsMethod(method) && arguments != null && arguments[0] == proxy) {
             return true;
         }
+        if (method.getName().equals("unwrap") && arguments != null && arguments[0] == null) {
+            return target; // Spring's convention for its own proxies, which Spring Data applies to every proxy
+        }
         if (SAVING_METHODS.contains(method.getName())
                 && arguments != null
                 && arguments.length == 1

@@ -92,11 +92,15 @@ final class RowComparison {
             Object known = column.property() == version && !entity.isReadOnly()
                     ? entity.entry().getVersion()
                     : entity.comparable(column, loaded);
-            if (!rounding.isStoredAs(column, known, stored[at])) {
+            if (column.property() == version
+                    ? !column.isSame(known, stored[at], entity.session())
+                    : !rounding.isStoredAs(column, known, stored[at])) {
                 differing.add(column);
             }
         }
-        boolean changed = differing.stream().anyMatch(column -> provesAnotherWriter(entity, column));
+        boolean changed = differing.stream()
+                .anyMatch(column ->
+                        provesAnotherWriter(entity, column) || isUnknownTarget(column, row.get(column.path())));
         return new Result(entity, changed ? Verdict.CHANGED : Verdict.SAME, row, differing);
     }
 
@@ -104,6 +108,14 @@ final class RowComparison {
     private static boolean provesAnotherWriter(LoadedEntity entity, Attribute column) {
         return column.property() == entity.versionProperty()
                 || (column.written() && !(column.type() instanceof EntityType reference && reference.isOneToOne()));
+    }
+
+    /** The session would contain the owner of a one-to-one if the program had created it. */
+    private boolean isUnknownTarget(Attribute column, @Nullable Object id) {
+        return id != null
+                && column.type() instanceof EntityType reference
+                && reference.isOneToOne()
+                && new SessionEntities(reader.session()).byId(reference.getAssociatedEntityName(), id) == null;
     }
 
     /** Hibernate's snapshot ignores restrictions, so it finds a row that the program has soft-deleted itself. */

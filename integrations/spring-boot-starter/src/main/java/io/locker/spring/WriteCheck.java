@@ -34,18 +34,19 @@ final class WriteCheck {
     }
 
     /**
-     * Notes the caller's changes.
+     * Notes the caller's changes of the entities that are present.
      *
      * @param needsCheck selects the entities whose state may be older than the lock
      * @param olderSnapshot whether plain queries may return rows that are older than the lock, and an update would not
      *     fail by itself
      */
-    WriteCheck(SessionEntities entities, Predicate<Object> needsCheck, boolean olderSnapshot) {
+    WriteCheck(
+            SessionEntities entities, List<LoadedEntity> present, Predicate<Object> needsCheck, boolean olderSnapshot) {
         this.entities = entities;
         this.needsCheck = needsCheck;
         this.olderSnapshot = olderSnapshot;
         comparison = new RowComparison(new RowReader(entities.session(), olderSnapshot));
-        entities.all().stream().filter(WriteCheck::canLoseUpdates).forEach(this::noteChanges);
+        present.stream().filter(WriteCheck::canLoseUpdates).forEach(this::noteChanges);
     }
 
     private static boolean canLoseUpdates(LoadedEntity entity) {
@@ -87,7 +88,11 @@ final class WriteCheck {
         comparison.compare(rows, any -> true).stream()
                 .filter(WriteCheck::isStale)
                 .forEach(result -> stale.add(result.entity()));
-        comparison.compareCollections(collections, (collection, difference) -> stale.add(collection.owner()));
+        comparison.compareCollections(collections, (collection, difference) -> {
+            if (!collection.isRestricted() || !difference.added().isEmpty()) {
+                stale.add(collection.owner());
+            }
+        });
         if (stale.isEmpty()) {
             rows.forEach(entity -> pass(entity, "e"));
             collections.forEach(each -> pass(each.owner(), each.attribute().path()));
@@ -136,13 +141,13 @@ final class WriteCheck {
     }
 
     private String message(LoadedEntity entity) {
-        return (olderSnapshot
-                        ? "The @Locked method would overwrite a newer row, because its transaction began before the lock"
-                                + " was granted, and has read an older one. Retry the whole transaction, or put @Locked"
-                                + " on the method that begins it. "
-                        : "The @Locked method would overwrite a newer row with an entity that was loaded before the lock"
-                                + " was granted. Retry the whole request, or let the method load the entity or receive"
-                                + " it as an argument. ")
+        if (olderSnapshot) {
+            return "The @Locked method would overwrite a newer row, because its transaction began before the lock was"
+                    + " granted. Retry the whole transaction, or put @Locked on the method that begins it. "
+                    + entity.describe();
+        }
+        return "The @Locked method would overwrite a newer row with an entity that was loaded before the lock was"
+                + " granted. Retry the whole request, or let the method load the entity or receive it as an argument. "
                 + entity.describe();
     }
 }

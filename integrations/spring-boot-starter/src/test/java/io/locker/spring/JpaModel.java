@@ -44,8 +44,8 @@ final class JpaModel {
             "insert into customer (id, version, balance) values (1, 0, 0), (2, 0, 0), (3, 0, 0)",
             "insert into company (id, staff) values (2, 0)",
             "insert into basket (id, total, customer_id, city) values (1, 0, 1, 'Oslo'), (2, 0, 2, null)",
-            "insert into item (id, amount, label, hidden, basket_id) values (1, 1, 'a', false, 1), (2, 2, 'b', false, 1),"
-                    + " (3, 3, 'c', false, 2)",
+            "insert into item (id, amount, label, hidden, basket_id) values (1, 1, 'a', false, 1),"
+                    + " (2, 2, 'b', false, 1), (3, 3, 'c', false, 2)",
             "insert into steps (basket_id, steps_order, steps) values (1, 0, 'x'), (1, 1, 'y')",
             "insert into tags (basket_id, tags) values (1, 't')",
             "insert into counts (basket_id, counts_key, counts) values (1, 'k', 0)",
