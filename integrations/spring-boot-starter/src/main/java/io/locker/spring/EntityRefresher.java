@@ -51,9 +51,9 @@ final class EntityRefresher {
         for (LoadedEntity root : roots) {
             if (conflicting.contains(root.instance())) {
                 throw new OptimisticLockingFailureException(
-                        "Another transaction has changed an entity that has unflushed changes from before the lock was"
-                                + " granted. Retry the whole request, or change the entity only under the lock. "
-                                + root.describe());
+                        "Another transaction has changed an entity that cannot be reloaded, because it has unflushed"
+ + " changes or an array. Retry the whole request, or load the entity only under the lock. "
++ root.describe());
             }
         }
     }

@@ -23,6 +23,7 @@ import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.type.CollectionType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** An initialized collection of an entity. Its elements are compared as rows of values, as a query selects them. */
@@ -86,11 +87,15 @@ final class LoadedCollection {
     }
 
     static Optional<LoadedCollection> of(LoadedEntity owner, Attribute attribute) {
-        if (!(attribute.in(owner.loadedValues()) instanceof PersistentCollection<?> wrapper)
-                || !wrapper.wasInitialized()) {
+        var context = owner.session().getPersistenceContext();
+        Object value = attribute.in(owner.loadedValues());
+        if (value != null && value.getClass().isArray()) {
+            value = context.getCollectionHolder(value);
+        }
+        if (!(value instanceof PersistentCollection<?> wrapper) || !wrapper.wasInitialized()) {
             return Optional.empty();
         }
-        return Optional.ofNullable(owner.session().getPersistenceContext().getCollectionEntry(wrapper))
+        return Optional.ofNullable(context.getCollectionEntry(wrapper))
                 .map(CollectionEntry::getLoadedPersister)
                 .filter(persister -> wrapper.getStoredSnapshot() != null || !persister.isMutable())
                 .map(persister -> new LoadedCollection(owner, attribute, wrapper, persister));
@@ -116,7 +121,7 @@ final class LoadedCollection {
 
     /** Returns whether the order of the elements is stored. */
     boolean hasPositions() {
-        return persister.hasIndex() && wrapper instanceof List;
+        return persister.hasIndex() && !(wrapper instanceof Map);
     }
 
     List<Attribute> columns() {
@@ -125,7 +130,7 @@ final class LoadedCollection {
 
     /** Returns the elements as they were last read or written. */
     List<Row> snapshot() {
-        Object snapshot = Objects.<Object>requireNonNullElse(wrapper.getStoredSnapshot(), wrapper);
+        Object snapshot = Objects.<Object>requireNonNullElse(wrapper.getStoredSnapshot(), wrapper.getValue());
         return rowsOf(snapshot instanceof Map<?, ?> map && !(wrapper instanceof Map) ? map.values() : snapshot);
     }
 
@@ -153,6 +158,8 @@ final class LoadedCollection {
             map.forEach(addRow);
         } else if (collection instanceof Collection<?> elements) {
             elements.forEach(element -> addRow.accept(null, element));
+        } else if (collection != null && collection.getClass().isArray()) {
+            Stream.of(ObjectUtils.toObjectArray(collection)).forEach(element -> addRow.accept(null, element));
         }
         return rows;
     }
@@ -179,7 +186,7 @@ final class LoadedCollection {
 
     @SuppressWarnings("ReferenceEquality") // an equal collection may still be another one
     private boolean isReplaced() {
-        return attribute.in(owner.values()) != wrapper;
+        return attribute.in(owner.values()) != wrapper.getValue();
     }
 
     Difference difference(List<Row> earlier, List<Row> later) {
@@ -225,11 +232,11 @@ final class LoadedCollection {
 
     /**
      * Reads the collection again, and applies the unflushed changes to the result. Returns false and does nothing if
-     * those changes depend on positions or keys, or if the program has assigned another collection.
+     * those changes depend on positions or keys, if the program has assigned another collection, or if this is an array, which cannot grow.
      */
     boolean reload() {
         Difference changes = changes();
-        if (isReplaced() || (!changes.isEmpty() && (hasPositions() || !(wrapper instanceof Collection)))) {
+        if (persister.isArray() || isReplaced() || (!changes.isEmpty() && (hasPositions() || !(wrapper instanceof Collection)))) {
             return false;
         }
         adoptElementsOf(readAgain());

@@ -169,6 +169,18 @@ class LockedJpaCallerTest {
     }
 
     @Test
+    void hibernatesOwnVersionConflictKeepsItsType() {
+        AtomicReference<Runnable> change = new AtomicReference<>();
+        APPLICATION.inView(() -> {
+            Customer customer = entities.find(Customer.class, 1);
+            change.set(() -> customer.balance++);
+            APPLICATION.anotherWriter("update customer set version = 1");
+            assertThatThrownBy(() -> service.locked(null, () -> APPLICATION.inTransaction(Objects.requireNonNull(change.get()))))
+                    .isInstanceOf(OptimisticLockingFailureException.class);
+        });
+    }
+
+    @Test
     void aReturnedEntityIsCurrentButTheCallerCannotWriteIt() {
         APPLICATION.inView(() -> {
             Customer customer = entities.find(Customer.class, 1);

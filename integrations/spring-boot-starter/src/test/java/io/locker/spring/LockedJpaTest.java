@@ -17,6 +17,10 @@ import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
+import java.sql.Timestamp;
+import jakarta.persistence.OneToOne;
+import jakarta.persistence.OrderColumn;
+import jakarta.persistence.Version;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -128,6 +132,40 @@ class LockedJpaTest {
         int total;
     }
 
+    @Entity(name = "rack")
+    static class Rack {
+        @Id
+        int id;
+
+        @ElementCollection
+        @OrderColumn
+        int[] sizes;
+
+        @OneToMany(mappedBy = "rack")
+        @OrderColumn(name = "place")
+        List<Bin> bins = new ArrayList<>();
+
+        @OneToOne(mappedBy = "labelled")
+        Bin label;
+    }
+
+    @Entity(name = "bin")
+    static class Bin {
+        @Id
+        int id;
+
+        @Version
+        Timestamp changed;
+
+        int amount;
+
+        @ManyToOne
+        Rack rack;
+
+        @OneToOne
+        Rack labelled;
+    }
+
     record SlotId(int aisle, int shelf) {}
 
     @Entity(name = "slot")
@@ -166,7 +204,7 @@ class LockedJpaTest {
                     Line.class.getName(),
                     Report.class.getName(),
                     Receipt.class.getName(),
-                    Slot.class.getName()));
+                    Slot.class.getName(), Rack.class.getName(), Bin.class.getName()));
             return factory;
         }
 
@@ -195,6 +233,7 @@ class LockedJpaTest {
 
     @BeforeEach
     void openView() {
+        sql.execute("delete from bin; delete from rack_sizes; delete from rack; insert into rack (id) values (1)");
         sql.execute("delete from slot; delete from cart_tags;"
                 + " delete from line; delete from cart; insert into cart (id, total) values (1, 0), (2, 0);"
                 + " insert into line (id, amount, cart_id) values (1, 0, 1), (2, 0, 1)");
@@ -316,6 +355,45 @@ class LockedJpaTest {
         carts.change(() -> assertThat(cart.tags).containsExactly("gift"));
         sql.update("update line set cart_id = 2 where id = 1");
         carts.change(() -> assertThat(line.cart).isSameAs(cart));
+    }
+
+    private void insertBin(int id, String column, int place) {
+        sql.update("insert into bin (id, amount, changed, " + column + ", place) values (?, 0, '2030-01-01 00:00:00.000100', 1, ?)", id, place);
+    }
+
+    @Test
+    void aNewOrderAndANewChildAreSeenOnTheInverseSide() {
+        insertBin(1, "rack_id", 0);
+        insertBin(2, "rack_id", 1);
+        Rack rack = view.find(Rack.class, 1);
+        assertThat(rack.bins).hasSize(2);
+        sql.update("update bin set place = 1 - place");
+        insertBin(3, "labelled_id", 0);
+        carts.change(() -> {
+            assertThat(rack.bins).extracting(bin -> bin.id).containsExactly(2, 1);
+            assertThat(rack.label.id).isEqualTo(3);
+        });
+    }
+
+    @Test
+    void aTimestampVersionIsComparedExactly() {
+        insertBin(1, "rack_id", 0);
+        Bin bin = view.find(Bin.class, 1);
+        sql.update("update bin set amount = 5, changed = '2030-01-01 00:00:00.001'");
+        carts.change(() -> bin.amount++);
+        assertThat(sql.queryForObject("select amount from bin", Integer.class)).isEqualTo(6);
+    }
+
+    @Test
+    void anArrayThatAnotherWriterHasChangedFailsTheCall() {
+        sql.update("insert into rack_sizes (rack_id, sizes_order, sizes) values (1, 0, 0)");
+        Rack rack = view.find(Rack.class, 1);
+        carts.change(() -> rack.sizes[0]++);
+        sql.update("update rack_sizes set sizes = sizes + 5");
+        assertThatThrownBy(() -> carts.change(() -> rack.sizes[0]++))
+                .isInstanceOf(OptimisticLockingFailureException.class)
+                .hasMessageContaining("array");
+        assertThat(sql.queryForObject("select sizes from rack_sizes", Integer.class)).isEqualTo(6);
     }
 
     @Test
