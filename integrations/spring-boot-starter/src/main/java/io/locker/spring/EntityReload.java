@@ -127,6 +127,7 @@ final class EntityReload {
         return Stream.of(parts).allMatch(Objects::isNull) ? null : type.assemble(parts, session, entity.instance());
     }
 
+    @SuppressWarnings("NullAway") // the version of an old row may be null, which Hibernate does not declare
     private void setVersion(@Nullable Object version) {
         LockMode mode = entity.entry().getLockMode();
         entity.entry().forceLocked(entity.instance(), version);
@@ -140,7 +141,7 @@ final class EntityReload {
                 ? tracker.$$_hibernate_getDirtyAttributes()
                 : new String[0];
         Object[] values = entity.values();
-        Object[] loaded = entity.loadedValues();
+        @Nullable Object[] loaded = entity.loadedValues();
         properties.forEach((at, value) -> {
             Type type = typeOf(at);
             Object present = values[at];

@@ -232,11 +232,14 @@ final class LoadedCollection {
 
     /**
      * Reads the collection again, and applies the unflushed changes to the result. Returns false and does nothing if
-     * those changes depend on positions or keys, if the program has assigned another collection, or if this is an array, which cannot grow.
+     * those changes depend on positions or keys, if the program has assigned another collection, or if this is an
+     * array, which cannot grow.
      */
     boolean reload() {
         Difference changes = changes();
-        if (persister.isArray() || isReplaced() || (!changes.isEmpty() && (hasPositions() || !(wrapper instanceof Collection)))) {
+        if (persister.isArray()
+                || isReplaced()
+                || (!changes.isEmpty() && (hasPositions() || !(wrapper instanceof Collection)))) {
             return false;
         }
         adoptElementsOf(readAgain());

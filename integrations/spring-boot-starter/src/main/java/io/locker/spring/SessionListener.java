@@ -18,7 +18,6 @@ import org.hibernate.event.spi.InitializeCollectionEvent;
 import org.hibernate.event.spi.InitializeCollectionEventListener;
 import org.hibernate.event.spi.LoadEvent;
 import org.hibernate.event.spi.LoadEventListener;
-import org.springframework.dao.OptimisticLockingFailureException;
 
 /**
  * Tells an {@link EntityScope} what its session loads, and when it flushes. Hibernate has listeners only for a whole
@@ -58,17 +57,11 @@ final class SessionListener
     @Override
     public void onLoad(LoadEvent event, LoadType type) {
         List<EntityScope> scopes = scopesOf(event.getSession());
-        if (scopes.isEmpty()) {
+        // The other types are Hibernate's own look-ups, as while it reports a version conflict.
+        if (scopes.isEmpty() || !(GET.equals(type) || LOAD.equals(type) || IMMEDIATE_LOAD.equals(type))) {
             return;
         }
-        try {
-            scopes.get(0).use(event.getResult());
-        } catch (OptimisticLockingFailureException conflict) {
-            // Hibernate itself asks for a reference while it reports a conflict. A write will fail anyway.
-            if (!LOAD.equals(type)) {
-                throw conflict;
-            }
-        }
+        scopes.get(0).use(event.getResult());
         if (GET.equals(type) && scopes.get(0).isGone(event.getResult())) {
             event.setResult(null);
         }

@@ -175,7 +175,8 @@ class LockedJpaCallerTest {
             Customer customer = entities.find(Customer.class, 1);
             change.set(() -> customer.balance++);
             APPLICATION.anotherWriter("update customer set version = 1");
-            assertThatThrownBy(() -> service.locked(null, () -> APPLICATION.inTransaction(Objects.requireNonNull(change.get()))))
+            assertThatThrownBy(() ->
+                            service.locked(null, () -> APPLICATION.inTransaction(Objects.requireNonNull(change.get()))))
                     .isInstanceOf(OptimisticLockingFailureException.class);
         });
     }

@@ -17,10 +17,10 @@ import jakarta.persistence.Id;
 import jakarta.persistence.IdClass;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
-import java.sql.Timestamp;
 import jakarta.persistence.OneToOne;
 import jakarta.persistence.OrderColumn;
 import jakarta.persistence.Version;
+import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -204,7 +204,9 @@ class LockedJpaTest {
                     Line.class.getName(),
                     Report.class.getName(),
                     Receipt.class.getName(),
-                    Slot.class.getName(), Rack.class.getName(), Bin.class.getName()));
+                    Slot.class.getName(),
+                    Rack.class.getName(),
+                    Bin.class.getName()));
             return factory;
         }
 
@@ -358,7 +360,11 @@ class LockedJpaTest {
     }
 
     private void insertBin(int id, String column, int place) {
-        sql.update("insert into bin (id, amount, changed, " + column + ", place) values (?, 0, '2030-01-01 00:00:00.000100', 1, ?)", id, place);
+        sql.update(
+                "insert into bin (id, amount, changed, " + column
+                        + ", place) values (?, 0, '2030-01-01 00:00:00.000100', 1, ?)",
+                id,
+                place);
     }
 
     @Test
@@ -393,7 +399,8 @@ class LockedJpaTest {
         assertThatThrownBy(() -> carts.change(() -> rack.sizes[0]++))
                 .isInstanceOf(OptimisticLockingFailureException.class)
                 .hasMessageContaining("array");
-        assertThat(sql.queryForObject("select sizes from rack_sizes", Integer.class)).isEqualTo(6);
+        assertThat(sql.queryForObject("select sizes from rack_sizes", Integer.class))
+                .isEqualTo(6);
     }
 
     @Test
