@@ -185,14 +185,18 @@ public final class TestServer implements AutoCloseable {
                 throw new IllegalStateException("The server is not running. kind=" + kind.name());
             }
             String kill = "kill -" + name + " ";
-            StringBuilder script = new StringBuilder(kill + process.pid() + " || exit; ");
-            List<ProcessHandle> parts = process.descendants();
-            parts.forEach(part -> script.append(kill).append(part.pid()).append("; "));
-            run(here, List.of("sh", "-c", script + "true")); // a part may have ended meanwhile
-            if (name.equals("STOP")) {
-                Signals.awaitStopped(process.pid());
-                parts.forEach(part -> Signals.awaitStopped(part.pid()));
-            }
+            List<ProcessHandle> parts;
+            // Until it has stopped, the server can start a process that the list does not have.
+            do {
+                StringBuilder script = new StringBuilder(kill + process.pid() + " || exit; ");
+                parts = process.descendants();
+                parts.forEach(part -> script.append(kill).append(part.pid()).append("; "));
+                run(here, List.of("sh", "-c", script + "true")); // a part may have ended meanwhile
+                if (name.equals("STOP")) {
+                    Signals.awaitStopped(process.pid());
+                    parts.forEach(part -> Signals.awaitStopped(part.pid()));
+                }
+            } while (name.equals("STOP") && !parts.containsAll(process.descendants()));
         } finally {
             lock.unlock();
         }
