@@ -103,6 +103,8 @@
 
     <!-- The last Error Prone that runs on 17; the profile jdk-25 takes the current one. -->
     <errorprone.version>2.42.0</errorprone.version>
+    <!-- The profiles ci and full check the tests too. -->
+    <errorprone.excluded>.*/(generated-sources|src/test)/.*</errorprone.excluded>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- The one that maven-compiler-plugin brings. -->
     <plexus-compiler.version>2.17.0</plexus-compiler.version>
@@ -721,6 +723,8 @@
             <excludedGroups>alone,${test.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <test.ci>${test.ci}</test.ci>
+              <!-- Spring Boot would send the tests' log to the console. -->
+              <org.springframework.boot.logging.LoggingSystem>none</org.springframework.boot.logging.LoggingSystem>
               <test.full>${test.full}</test.full>
               <test.hangSeconds>${test.hangSeconds}</test.hangSeconds>
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/tests-logging.properties</java.util.logging.config.file>
@@ -1024,7 +1028,7 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
+                <arg>-XepExcludedPaths:${errorprone.excluded}</arg>
                 <arg>-Xep:NullAway:ERROR</arg>
                 <arg>-XepOpt:NullAway:OnlyNullMarked=true</arg>
                 <arg>-XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
@@ -1109,6 +1113,7 @@
       <properties>
         <test.excludedGroups>slow</test.excludedGroups>
         <test.ci>true</test.ci>
+        <errorprone.excluded>.*/generated-sources/.*</errorprone.excluded>
       </properties>
     </profile>
     <profile>
@@ -1118,6 +1123,7 @@
         <!-- A tag that no test has. An empty value would count as unset, and exclude the tests tagged "alone". -->
         <test.excludedGroups>none</test.excludedGroups>
         <test.ci>true</test.ci>
+        <errorprone.excluded>.*/generated-sources/.*</errorprone.excluded>
         <test.full>true</test.full>
         <test.timeout>7200</test.timeout>
         <test.methodTimeout>10 m</test.methodTimeout>

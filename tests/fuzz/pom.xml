@@ -89,6 +89,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- Jazzer prints a line for each class that it instruments. -->
+          <redirectTestOutputToFile>${test.quiet}</redirectTestOutputToFile>
           <!-- Jazzer measures what our own code does, and follows what the libraries compare. -->
           <systemPropertyVariables>
             <jazzer.instrumentation_includes>${fuzz.includes}</jazzer.instrumentation_includes>

@@ -80,6 +80,7 @@ final class InterceptedBackend implements AutoCloseable {
         };
     }
 
+    @SuppressWarnings("ReferenceEquality") // a proxy equals only itself
     private <T> T intercepted(Class<T> type, Object target) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, args) -> {
             if (method.getName().equals("equals")) {

@@ -27,7 +27,10 @@ final class SimulationPageTest {
     private static final Pattern COMMAND = Pattern.compile("(?m)^(java|\\./mvnw .* -pl tests/core) .*$");
 
     private final String page = read(ROOT.resolve("docs/simulation.md"));
-    private final String joined = page.replaceAll("\\\\\n +", "");
+    private final String joined = page.replaceAll("\\\\\n +", "")
+            .replace(
+                    "$classes",
+                    matches(Pattern.compile("(?m)^classes=(.*)$"), page, 1).get(0));
 
     private static String read(Path file) {
         try {
