@@ -68,7 +68,7 @@ final class KafkaTopics {
         }
     }
 
-    /** Returns false if an unsafe topic will stay. */
+    /** Deletes topics that the broker created with unsafe settings; returns false if one cannot be deleted. */
     private boolean removeAutoCreated(boolean knewPredecessor) {
         Map<String, TopicDescription> there = describe(List.of(address.topic(), address.snapshots()));
         AutoCreatedTopics autoCreated = new AutoCreatedTopics(clients);

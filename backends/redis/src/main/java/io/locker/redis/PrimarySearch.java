@@ -62,7 +62,7 @@ final class PrimarySearch {
     /** The node is the primary. */
     record Found(FoundPrimary primary) implements Answer {}
 
-    /** The node takes another one for the primary. */
+    /** The node names another node as the primary. */
     record Referral(HostPort target) implements Answer {}
 
     /** The node was of no help. */

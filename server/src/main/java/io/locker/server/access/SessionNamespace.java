@@ -30,7 +30,7 @@ final class SessionNamespace {
         prefix = user.name() + MARK;
     }
 
-    /** Returns whether a session id has an owner prefix, as other users see it. */
+    /** Returns whether a session id has an owner prefix, which marks the session of another user. */
     static boolean isForeign(String session) {
         return session.indexOf(MARK) >= 0;
     }

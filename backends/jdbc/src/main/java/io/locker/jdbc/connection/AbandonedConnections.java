@@ -71,7 +71,7 @@ final class AbandonedConnections {
         return found.size();
     }
 
-    /** A server that refuses the query can still serve locks, so the client then forgets the connections. */
+    /** Returns the connections that the server still has; none if it refuses the query, as it can still serve locks. */
     private Set<String> find(Connection via, Set<String> asked, long deadline) throws SQLException {
         try {
             Connections.setDeadline(via, deadline);

@@ -98,7 +98,7 @@ final class SwapGroupCommit {
         return quick != null ? List.of(quick) : writer.write(sql -> fillAndWrite(sql, group, flushes));
     }
 
-    /** The others join once the write lock is taken, so that each may wait for it for its own request timeout. */
+    /** Adds the waiting swaps once the write lock is taken, so that each keeps its own timeout until then. */
     private List<SwapResult> fillAndWrite(SqliteStatementRunner sql, List<PendingSwap> group, boolean flushes)
             throws SQLException {
         for (PendingSwap next : List.copyOf(waiting)) {

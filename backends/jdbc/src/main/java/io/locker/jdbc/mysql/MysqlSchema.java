@@ -219,7 +219,7 @@ final class MysqlSchema implements SchemaRepair.Schema {
     private void install(Set<String> present) {
         List<String> all = statements();
         missing(present).stream()
-                .sorted(Comparator.comparing(MysqlSchema::rank))
+                .sorted(Comparator.comparingInt(MysqlSchema::rank))
                 .forEach(this::execute);
         execute(all.get(all.size() - 1));
     }
