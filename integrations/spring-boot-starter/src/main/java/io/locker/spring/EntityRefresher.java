@@ -52,7 +52,8 @@ final class EntityRefresher {
             if (conflicting.contains(root.instance())) {
                 throw new OptimisticLockingFailureException(
                         "Another transaction has changed an entity that cannot be reloaded, because it has unflushed"
-                                + " changes or an array. Retry the whole request, or load the entity only under the lock. "
+                                + " changes or an array. Retry the whole request, or load the entity only under the"
+                                + " lock. "
                                 + root.describe());
             }
         }
