@@ -14,6 +14,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +58,7 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
     private final String swapWithoutFlush;
     private final String swapBatch;
     private final String readDelta;
-    private final String postDelta;
+    private final String postAlone;
     private final String swapSpliced;
     private final String swapSigned;
     private final String delta;
@@ -86,7 +87,9 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
         swapBatch = swapColumns + ", place from " + schema + ".locker_swap_batch(?, ?, ?, ?, ?, ?, ?, ?)";
         delta = " " + schema + ".locker_delta(document, revision || ' ' || written_at = ?, ?),";
         readDelta = read.replace(DOCUMENT, delta);
-        postDelta = post.replace(DOCUMENT, delta);
+        // The last argument takes the lock's turn exclusively, before the function runs.
+        postAlone = columns + " from " + schema + ".locker_post(?, ?, ?, ? + coalesce(length(" + schema
+                + ".locker_take_turn(?, true, ?)::text), 0))";
         String fromSplice = " from " + schema + ".locker_splice(?, ?, ?, ?, ?, ?, ?) s, " + schema
                 + ".locker_swap(?, s.expected, s.next, ?, ?, ?, ?)";
         swapSpliced = swapColumns + fromSplice;
@@ -140,19 +143,31 @@ final class PostgresRecordStore implements SwapBatcher.Sender {
         return documents.resolvePosted(name, known, standbyAck.confirmed(name, answer), () -> read(name, null));
     }
 
+    /**
+     * Posts run side by side, and do not see each other. Withdrawals take turns instead, because their clients leave,
+     * and the last one must see that the record can be removed.
+     */
     private Request<LockRecord> posting(
             LockName name, @Nullable KnownDocument known, List<String> requests, Set<String> wake) {
-        return (sql, lockTimeoutMillis) -> sql.one(
-                row -> record(row, null),
-                known == null ? post : postDelta,
-                referringTo(
-                        known,
-                        standbyAck.known(name),
-                        lockTimeoutMillis,
-                        name.value(),
-                        requests.toArray(NOBODY),
-                        wake.toArray(NOBODY),
-                        lockTimeoutMillis));
+        boolean alone = !requests.isEmpty() && requests.stream().allMatch(request -> request.startsWith("withdraw "));
+        String statement = alone ? postAlone : post;
+        return (sql, lockTimeoutMillis) -> {
+            List<Object> values = new ArrayList<>(Arrays.asList(referringTo(
+                    known,
+                    standbyAck.known(name),
+                    lockTimeoutMillis,
+                    name.value(),
+                    requests.toArray(NOBODY),
+                    wake.toArray(NOBODY),
+                    lockTimeoutMillis)));
+            if (alone) {
+                Collections.addAll(values, name.value(), lockTimeoutMillis);
+            }
+            return sql.one(
+                    row -> record(row, null),
+                    known == null ? statement : statement.replace(DOCUMENT, delta),
+                    values.toArray());
+        };
     }
 
     SwapResult compareAndSet(Swap wanted, boolean flush) {
