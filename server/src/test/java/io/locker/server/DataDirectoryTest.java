@@ -10,6 +10,7 @@ import io.locker.api.Hold;
 import io.locker.server.engine.ServerLimits;
 import io.locker.server.log.LogException;
 import io.locker.testkit.Await;
+import io.locker.testkit.server.FileTree;
 import io.locker.testkit.server.TestServers;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -24,11 +25,14 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the ownership and the file permissions of a data directory. */
 @Timeout(180)
@@ -75,8 +79,25 @@ final class DataDirectoryTest {
         ServerConfig.Cluster second = new ServerConfig.Cluster(List.of(self), true, Duration.ofMillis(500), "second");
         ServerConfig moved =
                 new ServerConfig(folder.resolve("new"), self, self.host(), second, ServerLimits.defaults());
+        Map<String, String> original = FileTree.describe(copy);
         LockerServer.restore(copy, moved);
+        assertThat(FileTree.describe(copy)).as("the source of the restore").isEqualTo(original);
         assertThat(use(moved, "a")).isGreaterThan(last);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"snapshot/temp/notes", "log/LOG", "vote/2026", "lock", "format.new", "identity.new"})
+    void aNodeRefusesToOverwriteTheOperatorsFiles(String name) throws Exception {
+        Path file = folder.resolve(name);
+        Files.createDirectories(file.resolveSibling(""));
+        Files.writeString(file, "the operator's");
+        Map<String, String> before = FileTree.describe(folder);
+
+        assertThatThrownBy(() -> LockerServer.start(ServerConfig.alone(folder, freeAddress()))
+                        .close())
+                .isInstanceOf(LogException.class)
+                .hasMessageContaining("give the node an empty directory");
+        assertThat(FileTree.describe(folder)).isEqualTo(before);
     }
 
     @Test

@@ -11,12 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +56,7 @@ final class DataDirectory implements AutoCloseable {
      *     or incomplete, or it cannot be read or written
      */
     static DataDirectory open(RaftSettings settings) {
-        return open(settings, (directory, node) -> {
+        return open(settings, ForeignFilesCheck::requireNoClash, (directory, node) -> {
             directory.check(node);
             FilePermissions.tighten(node.directory());
             directory.watch.start();
@@ -71,14 +69,17 @@ final class DataDirectory implements AutoCloseable {
      * @throws LogException if the directory is not empty, or cannot be written
      */
     static DataDirectory begin(RaftSettings settings) {
-        return open(settings, DataDirectory::checkEmpty);
+        return open(settings, ForeignFilesCheck::requireEmpty, DataDirectory::checkEmpty);
     }
 
-    /** Locks the existing directory of a stopped node, for reading. */
-    static DataDirectory closed(Path root) throws IOException {
+    /** Refuses a directory that was not written by Locker, or was written in a format that this version lacks. */
+    static void requireKnownFormat(Path root) throws IOException {
         String[] unused = fields(root.resolve(FORMAT));
-        RaftSettings settings = new RaftSettings(root, "", "", List.of(), Duration.ZERO);
-        return open(settings, (directory, nobody) -> {});
+    }
+
+    /** A check of a directory that has no lock file, so that a refusal leaves none behind. */
+    private interface Precondition {
+        void of(Path root) throws IOException;
     }
 
     /** A check that validates a locked directory and determines its owner. */
@@ -86,14 +87,17 @@ final class DataDirectory implements AutoCloseable {
         void of(DataDirectory directory, RaftSettings settings) throws IOException;
     }
 
-    private static DataDirectory open(RaftSettings settings, Check check) {
+    private static DataDirectory open(RaftSettings settings, Precondition precondition, Check check) {
         Path root = settings.directory();
         FileChannel channel = null;
         try {
+            if (!Files.exists(root.resolve(LOCK))) {
+                precondition.of(root);
+            }
             FilePermissions.createDirectories(root);
             channel = FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (!isLocked(channel)) {
-                throw new LogException("The data directory is in use by another server. directory=" + root, null);
+                throw inUse(root);
             }
             DataDirectory directory = new DataDirectory(root, channel);
             check.of(directory, settings);
@@ -128,6 +132,10 @@ final class DataDirectory implements AutoCloseable {
         if (!same) {
             keep(identity);
         }
+    }
+
+    static LogException inUse(Path root) {
+        return new LogException("The data directory is in use by another server. directory=" + root, null);
     }
 
     static LogException unusable(Path root, IOException why) {
@@ -165,8 +173,9 @@ final class DataDirectory implements AutoCloseable {
             checkWhole(root, promises, known);
             return group;
         }
+        ForeignFilesCheck.requireNoClash(root);
         if (Files.exists(root.resolve(FORMAT))) {
-            String[] unused = fields(root.resolve(FORMAT)); // left by a node that never joined
+            requireKnownFormat(root); // left by a node that never joined
         }
         if (!settings.group().name().isEmpty() && settings.group().founds()) {
             // A majority of such empty nodes would start a new log, while other nodes of that name have the old one.
@@ -255,13 +264,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     private void checkEmpty(RaftSettings settings) throws IOException {
-        // Ignore the lock file, and the directory that a file system creates itself.
-        Set<String> nothing = Set.of(LOCK, "lost+found");
-        try (Stream<Path> names = Files.list(root)) {
-            if (names.anyMatch(name -> !nothing.contains(String.valueOf(name.getFileName())))) {
-                throw new LogException("The data directory is not empty. directory=" + root, null);
-            }
-        }
+        ForeignFilesCheck.requireEmpty(root);
         writeDurably(root.resolve(UNFINISHED), "");
         syncDirectory(root);
         group = settings.group().name();
@@ -317,7 +320,8 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static void deleteAll(Path path) throws IOException {
+    /** Deletes a file or a directory that this process has created. Follows no link. */
+    static void deleteAll(Path path) throws IOException {
         if (!Files.exists(path)) {
             return;
         }

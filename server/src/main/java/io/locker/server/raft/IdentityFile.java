@@ -2,6 +2,8 @@ package io.locker.server.raft;
 
 import io.locker.server.log.LogException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -72,6 +74,14 @@ final class IdentityFile {
         String text = MAGIC + identity.text() + " " + number(fresh) + " " + birth(fresh) + "\n";
         DataDirectory.writeDurably(fresh, text);
         Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Returns whether a file may be what an interrupted {@link #write} has left: the start of the text, or zeros. */
+    static boolean isDraft(Path draft) throws IOException {
+        try (InputStream contents = Files.newInputStream(draft)) {
+            String start = new String(contents.readNBytes(MAGIC.length()), StandardCharsets.UTF_8);
+            return MAGIC.startsWith(start.replace("\0", ""));
+        }
     }
 
     private static String number(Path file) throws IOException {

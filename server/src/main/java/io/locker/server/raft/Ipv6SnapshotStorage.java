@@ -1,6 +1,6 @@
 package io.locker.server.raft;
 
-import com.alipay.sofa.jraft.option.NodeOptions;
+import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
 import com.alipay.sofa.jraft.rpc.RaftClientService;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
 final class Ipv6SnapshotStorage extends LocalSnapshotStorage {
     private static final Pattern IPV6_SOURCE = Pattern.compile("remote://(\\[[^\\]]+\\])(:.*)");
 
-    Ipv6SnapshotStorage(NodeOptions options) {
-        super(options.getSnapshotUri(), options.getSnapshotTempUri(), options.getRaftOptions());
+    /** SOFAJRaft deletes the temporary path that it is given. Without one, it uses a subdirectory of the storage. */
+    private static final String NO_TEMPORARY_PATH = "";
+
+    Ipv6SnapshotStorage(String directory, RaftOptions options) {
+        super(directory, NO_TEMPORARY_PATH, options);
     }
 
     /** SOFAJRaft creates new options for each copy. */

@@ -19,7 +19,7 @@ final class ObservedStorageFactory extends DefaultJRaftServiceFactory {
 
     @Override
     public SnapshotStorage createSnapshotStorage(NodeOptions options) {
-        return new Ipv6SnapshotStorage(options);
+        return new Ipv6SnapshotStorage(options.getSnapshotUri(), options.getRaftOptions());
     }
 
     @Override

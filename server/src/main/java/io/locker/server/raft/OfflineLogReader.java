@@ -22,11 +22,11 @@ import java.nio.file.Path;
 final class OfflineLogReader {
     private static final String GROUP = "reading";
 
-    private final DataDirectory directory;
+    private final Path directory;
     private final LogStateMachine machine;
     private long index;
 
-    private OfflineLogReader(DataDirectory directory, LogStateMachine machine) {
+    private OfflineLogReader(Path directory, LogStateMachine machine) {
         this.directory = directory;
         this.machine = machine;
     }
@@ -35,11 +35,12 @@ final class OfflineLogReader {
     long read() throws IOException {
         readSnapshot();
         readEntries();
-        return RaftFilesCheck.term(Path.of(directory.part("")));
+        return RaftFilesCheck.term(directory);
     }
 
     private void readSnapshot() throws IOException {
-        LocalSnapshotStorage storage = new LocalSnapshotStorage(directory.part("snapshot"), GROUP, new RaftOptions());
+        LocalSnapshotStorage storage =
+                new Ipv6SnapshotStorage(directory.resolve("snapshot").toString(), new RaftOptions());
         if (!storage.init(null)) {
             throw new IOException("The snapshots cannot be read.");
         }
@@ -54,7 +55,7 @@ final class OfflineLogReader {
     }
 
     private void readEntries() throws IOException {
-        LogStorage storage = new RocksDBLogStorage(directory.part("log"), new RaftOptions());
+        LogStorage storage = new RocksDBLogStorage(directory.resolve("log").toString(), new RaftOptions());
         LogStorageOptions options = new LogStorageOptions();
         options.setGroupId(GROUP);
         options.setConfigurationManager(new ConfigurationManager());
@@ -81,12 +82,13 @@ final class OfflineLogReader {
         }
     }
 
-    /** Reads a directory, which no node may use during the call. */
+    /** Reads a directory that no node is using, and leaves it unchanged. */
     static long read(Path root, LogStateMachine machine) {
         RocksSettings.apply();
-        try (DataDirectory directory = DataDirectory.closed(root)) {
-            TornRecordRepair.cutOff(Path.of(directory.part("log")));
-            return new OfflineLogReader(directory, machine).read();
+        try (DataDirectoryCopy copy = new DataDirectoryCopy()) {
+            copy.fillFrom(root);
+            TornRecordRepair.cutOff(copy.root().resolve("log"));
+            return new OfflineLogReader(copy.root(), machine).read();
         } catch (IOException | RuntimeException e) {
             throw new LogException(
                     "The data directory cannot be read. directory=" + root + " why=\"" + e.getMessage() + "\"", e);

@@ -57,7 +57,7 @@ final class SnapshotBootstrap {
 
     private void writeSnapshot(DataDirectory directory, LogStateMachine.Image image) throws IOException {
         Path root = Path.of(directory.part("snapshot"));
-        LocalSnapshotStorage storage = new LocalSnapshotStorage(root.toString(), directory.group(), new RaftOptions());
+        LocalSnapshotStorage storage = new Ipv6SnapshotStorage(root.toString(), new RaftOptions());
         if (!storage.init(null)) {
             throw new IOException("The snapshot directory cannot be created.");
         }
