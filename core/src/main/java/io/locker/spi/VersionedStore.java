@@ -20,9 +20,12 @@ import org.jspecify.annotations.Nullable;
  * different values, even if it was deleted in between. The version may depend on the value alone, because Locker never
  * writes the same value to a key twice.
  *
- * <p>The operations on one key are linearizable. Every method may be called from any thread, and blocks for at most its
- * timeout, which is positive and includes any connect. An interrupt does not end a call, and the interrupt status is
- * preserved. Writes to keys of the kind {@code s} are heartbeats, and should not wait behind other requests.
+ * <p>The operations on one key are linearizable. Every method may be called from any thread. A timeout is positive, and
+ * includes any connect. Locker enforces it with a {@link io.locker.versioned.StoreRunner}, unless the client's clock
+ * does not {@linkplain TimeSource#followsRealTime follow real time}. A call should still end soon after its timeout,
+ * because it occupies one of a bounded number of threads. Writes to keys of the kind {@code s} are heartbeats, and
+ * should not wait behind other requests. A store that extends {@link io.locker.versioned.AbstractVersionedStore} can
+ * also ask for retries and pauses.
  *
  * <p>A store never sends a write again unless it is certain that the first attempt changed nothing: the second attempt
  * would report a conflict with the first. A failed call throws {@link BackendUnavailableException} or
@@ -77,6 +80,34 @@ public interface VersionedStore extends AutoCloseable {
      * @throws BackendUnavailableException if the server did not respond; a retry is safe
      */
     List<Item> list(String prefix, String after, int limit, Duration timeout);
+
+    /**
+     * Lists items in any order, from the server's cursor. The pages of a scan contain each key at most once, and every
+     * key that exists throughout it. They reflect every write that returned before the scan began. Calls {@link #list}
+     * unless overridden.
+     *
+     * @param prefix the prefix of the keys; at least one character, and the same for all pages
+     * @param cursor the cursor of the previous page; empty for the first page
+     * @param limit the maximum number of items; positive. Any page may have fewer, or none
+     * @param timeout the maximum time for the call
+     * @return one page
+     * @throws BackendUnavailableException if the server did not respond, or the cursor has expired; a new scan is safe
+     */
+    default ScanPage scan(String prefix, String cursor, int limit, Duration timeout) {
+        List<Item> items = list(prefix, cursor, limit, timeout);
+        return new ScanPage(
+                items, items.size() < limit ? "" : items.get(items.size() - 1).key());
+    }
+
+    /**
+     * Returns whether the server keeps keys in order, so that {@link #list} reads only the items that it returns. A
+     * store that returns false overrides {@link #scan}. The result never changes. No I/O.
+     *
+     * @return true unless overridden
+     */
+    default boolean hasKeyOrder() {
+        return true;
+    }
 
     /**
      * Returns the maximum size of a value. The result never changes. No I/O.
@@ -155,6 +186,35 @@ public interface VersionedStore extends AutoCloseable {
             Objects.requireNonNull(key, "key");
             Objects.requireNonNull(value, "value");
             Objects.requireNonNull(version, "version");
+        }
+    }
+
+    /**
+     * A page of a {@link #scan}.
+     *
+     * @param items the items, in any order
+     * @param cursor the opaque position of the next page; empty if there is none
+     */
+    record ScanPage(List<Item> items, String cursor) {
+
+        /**
+         * Validates the components, and copies the items.
+         *
+         * @param items the items
+         * @param cursor the position of the next page
+         */
+        public ScanPage {
+            items = List.copyOf(items);
+            Objects.requireNonNull(cursor, "cursor");
+        }
+
+        /**
+         * Returns whether this page ends the scan.
+         *
+         * @return true if the cursor is empty
+         */
+        public boolean isLast() {
+            return cursor.isEmpty();
         }
     }
 

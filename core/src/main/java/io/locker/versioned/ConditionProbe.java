@@ -1,8 +1,11 @@
 package io.locker.versioned;
 
+import io.locker.api.LockException;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Put;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -14,24 +17,41 @@ import org.jspecify.annotations.Nullable;
 final class ConditionProbe {
     private static final long GRACE_MILLIS = 10_000;
 
+    /** The key must outlive this many requests without a change. */
+    private static final int UNCHANGED_REQUESTS = 4;
+
     private final VersionedStore store;
     private final Deadline deadline;
     private final String key = Keys.ofSession(ValueHeader.nonce());
     private final ValueHeader header;
 
-    ConditionProbe(VersionedStore store, OpenRequest request, Deadline deadline) {
+    private ConditionProbe(VersionedStore store, OpenRequest request, Deadline deadline) {
         this.store = store;
         this.deadline = deadline;
-        header = new ValueHeader(request.requestTimeout().toMillis() + GRACE_MILLIS, 0);
+        header = new ValueHeader(UNCHANGED_REQUESTS * request.requestTimeout().toMillis() + GRACE_MILLIS, 0);
     }
 
-    /** Returns what the server did wrong, if anything. A sound server gets seven requests. */
-    Optional<String> findFault() {
-        String fault = probe();
-        if (fault != null) {
-            store.get(key, deadline.remaining()).ifPresent(item -> delete(item.version()));
+    /**
+     * Returns what the server did wrong, if anything. A sound server gets seven requests. Each retry takes a new key,
+     * because a failed write may still arrive.
+     */
+    static Optional<String> findFault(VersionedStore store, OpenRequest request) {
+        List<ConditionProbe> probes = new ArrayList<>();
+        Optional<String> fault = Opening.run(request, deadline -> {
+            ConditionProbe probe = new ConditionProbe(store, request, deadline);
+            probes.add(probe);
+            return Optional.ofNullable(probe.probe());
+        });
+        try {
+            probes.subList(0, probes.size() - (fault.isEmpty() ? 1 : 0)).forEach(ConditionProbe::deleteKey);
+        } catch (LockException e) {
+            // The result stands, and a sweep removes the keys.
         }
-        return Optional.ofNullable(fault);
+        return fault;
+    }
+
+    private void deleteKey() {
+        deadline.send(timeout -> store.get(key, timeout)).ifPresent(item -> delete(item.version()));
     }
 
     private @Nullable String probe() {
@@ -59,11 +79,11 @@ final class ConditionProbe {
     }
 
     private @Nullable String put(@Nullable String version) {
-        return store.put(new Put(key, version, header.encode(), Set.of()), deadline.remaining())
+        return deadline.send(timeout -> store.put(new Put(key, version, header.encode(), Set.of()), timeout))
                 .orElse(null);
     }
 
     private boolean delete(String version) {
-        return store.delete(key, version, deadline.remaining());
+        return deadline.send(timeout -> store.delete(key, version, timeout));
     }
 }

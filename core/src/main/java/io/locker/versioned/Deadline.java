@@ -6,6 +6,7 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Function;
 
 /** The time that all requests of one call share, and the back-off between its attempts. Not thread-safe. */
 final class Deadline {
@@ -16,14 +17,41 @@ final class Deadline {
     private static final int MAX_CONFLICTS = 1_000;
 
     private final TimeSource time;
-    private final long end;
+    private final long timeout;
+    private boolean renews;
+    private long end;
     private long attemptStart;
     private int conflicts;
 
     Deadline(TimeSource time, Duration timeout) {
         this.time = time;
         attemptStart = time.nanos();
-        end = attemptStart + timeout.toNanos();
+        this.timeout = timeout.toNanos();
+        end = attemptStart + this.timeout;
+    }
+
+    /** Returns a deadline that gives each request the whole timeout. */
+    static Deadline renewing(TimeSource time, Duration timeout) {
+        Deadline deadline = new Deadline(time, timeout);
+        deadline.renews = true;
+        return deadline;
+    }
+
+    long end() {
+        return end;
+    }
+
+    void restart() {
+        end = time.nanos() + timeout;
+    }
+
+    /** Sends a request with the time that remains. Repeated conflicts are no progress, and renew nothing. */
+    <T> T send(Function<Duration, T> request) {
+        T response = request.apply(remaining());
+        if (renews && conflicts <= 1) {
+            restart();
+        }
+        return response;
     }
 
     /** Returns the timeout for the next request, or throws if no time is left. */

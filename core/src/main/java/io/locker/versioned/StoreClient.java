@@ -7,6 +7,7 @@ import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
+import io.locker.spi.VersionedStore.ScanPage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +41,16 @@ final class StoreClient {
         return new Deadline(request.time(), request.requestTimeout());
     }
 
+    /** Starts a call that may take the request timeout for each of its requests. */
+    Deadline newRenewingDeadline() {
+        return Deadline.renewing(request.time(), request.requestTimeout());
+    }
+
+    /** Runs a step of {@link Opening}. */
+    <T> T opening(Function<Deadline, T> step) {
+        return Opening.run(request, step);
+    }
+
     /** Returns whether the last request failed. */
     boolean isFailing() {
         return failing;
@@ -56,6 +67,10 @@ final class StoreClient {
 
     List<Item> list(String prefix, String after, int limit, Deadline deadline) {
         return send(deadline, timeout -> store.list(prefix, after, limit, timeout));
+    }
+
+    ScanPage scan(String prefix, String cursor, int limit, Deadline deadline) {
+        return send(deadline, timeout -> store.scan(prefix, cursor, limit, timeout));
     }
 
     /** Sends a write whose outcome the caller must know. */
@@ -75,12 +90,17 @@ final class StoreClient {
         return retryable(() -> send(deadline, timeout -> store.delete(key, version, timeout)));
     }
 
-    /** Refuses a server that does not enforce the conditions of writes. Sends nothing once the server has passed. */
-    void verifyConditions(Deadline deadline) {
-        if (verified) {
-            return;
+    /** A tool completes its opening before its first write, which does not count towards the time of that write. */
+    private void verifyConditions(Deadline deadline) {
+        if (!verified) {
+            verifyConditions();
+            deadline.restart();
         }
-        Optional<String> fault = retryable(() -> new ConditionProbe(store, request, deadline).findFault());
+    }
+
+    /** Refuses a server that does not enforce the conditions of writes. */
+    void verifyConditions() {
+        Optional<String> fault = retryable(() -> ConditionProbe.findFault(store, request));
         if (fault.isPresent()) {
             throw BackendUnavailableException.lasting(
                     "The server does not enforce conditional writes, so Locker refuses to use it; upgrade or replace"
@@ -91,15 +111,16 @@ final class StoreClient {
     }
 
     private <T> T send(Deadline deadline, Function<Duration, T> call) {
-        Duration timeout = deadline.remaining();
-        try {
-            T result = call.apply(timeout);
-            failing = false;
-            return result;
-        } catch (RuntimeException e) {
-            failing = true;
-            throw e;
-        }
+        return deadline.send(timeout -> {
+            try {
+                T result = call.apply(timeout);
+                failing = false;
+                return result;
+            } catch (RuntimeException e) {
+                failing = true;
+                throw e;
+            }
+        });
     }
 
     private static <T> T retryable(Supplier<T> write) {

@@ -56,7 +56,7 @@ final class StoreExaminer {
     }
 
     private void checkConditions() {
-        Optional<String> fault = new ConditionProbe(store, request, new Deadline(request.time(), timeout)).findFault();
+        Optional<String> fault = ConditionProbe.findFault(store, request);
         if (fault.isEmpty()) {
             checkup.sound(Check.EXCLUSION, "The server enforces the conditions of writes and deletes.");
         } else {

@@ -15,7 +15,7 @@ public final class VersionedBackend {
 
     /**
      * Opens a backend, after testing that the server enforces the conditions of writes. Blocks for at most the request
-     * timeout.
+     * timeout per request, and retries after a transient failure.
      *
      * @param store the store, which is closed with the backend, or at once if this method fails
      * @param request the request timeout and the clock to use; the address only appears in messages, without secrets
@@ -28,7 +28,7 @@ public final class VersionedBackend {
 
     /**
      * Opens a backend for a tool that inspects locks, without writing. The server's conditions are tested before the
-     * first write, if there is one. Blocks for at most the request timeout.
+     * first write, if there is one. Blocks for at most the request timeout per request.
      *
      * @param store the store, which is closed with the backend, or at once if this method fails
      * @param request as for {@link #open}
@@ -42,17 +42,19 @@ public final class VersionedBackend {
 
     private static StoreBackend open(VersionedStore store, OpenRequest request, boolean setsUp) {
         Objects.requireNonNull(store, "store");
+        VersionedStore limited = store;
         try {
-            VersionedStoreAdapter adapter =
-                    new VersionedStoreAdapter(store, Objects.requireNonNull(request, "request"));
+            Objects.requireNonNull(request, "request");
+            limited = PlainStore.limit(store, PlainStore.newRunner(request), request);
+            VersionedStoreAdapter adapter = new VersionedStoreAdapter(limited, request);
             if (setsUp) {
                 adapter.setUp();
             } else if (!adapter.isSetUp()) {
-                throw NotSetUp.error("address=" + request.uri());
+                throw notSetUp("address=" + request.uri());
             }
             return adapter;
         } catch (RuntimeException | Error e) {
-            store.close();
+            limited.close();
             throw e;
         }
     }
@@ -67,6 +69,19 @@ public final class VersionedBackend {
      * @throws io.locker.api.LockException if the server cannot be reached; a retry is safe
      */
     public static void examine(VersionedStore store, OpenRequest request, Checkup checkup) {
-        new StoreExaminer(store, request, checkup).examine();
+        Objects.requireNonNull(store, "store");
+        try (StoreRunner runner = PlainStore.newRunner(Objects.requireNonNull(request, "request"))) {
+            new StoreExaminer(PlainStore.limit(store, runner, request), request, checkup).examine();
+        }
+    }
+
+    /**
+     * Returns the failure of {@link BackendProvider#openExisting} for a store whose table is missing.
+     *
+     * @param fields {@code key=value} fields that say where the client looked, without secrets
+     * @return the exception to throw, which Locker's tools recognize
+     */
+    public static BackendUnavailableException notSetUp(String fields) {
+        return NotSetUp.error(fields);
     }
 }

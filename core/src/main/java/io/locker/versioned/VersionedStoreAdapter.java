@@ -64,16 +64,18 @@ final class VersionedStoreAdapter implements StoreBackend {
 
     /** Tests the server, and creates the floor if it is missing. */
     void setUp() {
-        Deadline deadline = client.newDeadline();
-        client.verifyConditions(deadline);
-        if (!isSetUp(deadline)) {
-            floor.raiseTo(0, deadline);
+        client.verifyConditions();
+        if (!isSetUp()) {
+            boolean unused = client.opening(deadline -> {
+                floor.raiseTo(0, deadline);
+                return true;
+            });
         }
     }
 
     /** Returns whether a client has opened this store before. */
     boolean isSetUp() {
-        return isSetUp(client.newDeadline());
+        return client.opening(this::isSetUp);
     }
 
     private boolean isSetUp(Deadline deadline) {

@@ -77,6 +77,11 @@ final class CountingVersionedStore extends ForwardingVersionedStore {
     }
 
     @Override
+    public ScanPage scan(String prefix, String cursor, int limit, Duration timeout) {
+        return count("list", prefix, () -> target.scan(prefix, cursor, limit, Await.EVENTUALLY));
+    }
+
+    @Override
     public Optional<ServerClock> clock() {
         return clock;
     }

@@ -40,6 +40,19 @@ public class ForwardingVersionedStore implements VersionedStore {
         return target.list(prefix, after, limit, timeout);
     }
 
+    /** Scans an ordered store through {@link #list}, so that an override of that method sees scans too. */
+    @Override
+    public ScanPage scan(String prefix, String cursor, int limit, Duration timeout) {
+        return target.hasKeyOrder()
+                ? VersionedStore.super.scan(prefix, cursor, limit, timeout)
+                : target.scan(prefix, cursor, limit, timeout);
+    }
+
+    @Override
+    public boolean hasKeyOrder() {
+        return target.hasKeyOrder();
+    }
+
     @Override
     public int maxValueBytes() {
         return target.maxValueBytes();

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Item;
+import io.locker.spi.VersionedStore.ScanPage;
+import io.locker.versioned.VersionedBackend;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -157,18 +158,37 @@ abstract class VersionedItemTests extends VersionedStoreContractPart {
     }
 
     @Test
+    void aScanReturnsEachItemWithThePrefixOnce() {
+        List<Item> written = IntStream.range(0, 6)
+                .mapToObj(i -> new Item("la" + i, "value" + i, write("la" + i, null, "value" + i)))
+                .toList();
+        write("lb", null, "another prefix");
+        write("sa", null, "another kind");
+
+        List<Item> scanned = new ArrayList<>();
+        String cursor = "";
+        do {
+            ScanPage page = store().scan("la", cursor, 2, TIMEOUT);
+            assertThat(page.items()).hasSizeLessThanOrEqualTo(2);
+            scanned.addAll(page.items());
+            assertThat(scanned).doesNotHaveDuplicates();
+            cursor = page.cursor();
+        } while (!cursor.isEmpty());
+
+        assertThat(scanned).containsExactlyInAnyOrderElementsOf(written);
+    }
+
+    @Test
     void aCallSucceedsOnAnInterruptedThread() {
-        Optional<String> value;
         boolean stillInterrupted;
         Thread.currentThread().interrupt();
         try {
-            write(KEY, null, "one");
-            value = valueOf(KEY);
+            VersionedBackend.open(anotherClient(), REQUEST).close();
         } finally {
             stillInterrupted = Thread.interrupted();
         }
 
-        assertThat(value).contains("one");
+        assertThat(valueOf("f")).as("the key that opening writes").isPresent();
         assertThat(stillInterrupted).isTrue();
     }
 

@@ -268,7 +268,7 @@ final class VersionedStorageTest {
                         : super.put(put, timeout);
             }
         };
-        // Every pause passes at once.
+        // Every pause passes at once. The store opens as on a test's clock, so no caller waits for a response.
         TimeSource time = new TimeSource() {
             @Override
             public long nanos() {
@@ -277,7 +277,7 @@ final class VersionedStorageTest {
 
             @Override
             public boolean followsRealTime() {
-                return true;
+                return attempts.get() > 0;
             }
 
             @Override

@@ -1,0 +1,99 @@
+package io.locker.versioned;
+
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.ChangeFeed;
+import io.locker.spi.ServerClock;
+import io.locker.spi.VersionedStore;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives a {@link StoreRunner} to a store that implements only the interface. */
+final class PlainStore extends AbstractVersionedStore {
+    private static final int MAX_REQUESTS = 32;
+    private static final int MAX_HEARTBEATS = 8;
+
+    private final VersionedStore store;
+    private final StoreRunner runner;
+
+    private PlainStore(VersionedStore store, StoreRunner runner) {
+        super(runner);
+        this.store = store;
+        this.runner = runner;
+    }
+
+    static StoreRunner newRunner(OpenRequest request) {
+        return new StoreRunner("store", request, MAX_REQUESTS, MAX_HEARTBEATS);
+    }
+
+    /** On a test's clock, a plain store stays on the caller's thread, so that a simulation is deterministic. */
+    static VersionedStore limit(VersionedStore store, StoreRunner runner, OpenRequest request) {
+        return store instanceof AbstractVersionedStore || !request.time().followsRealTime()
+                ? store
+                : new PlainStore(store, runner);
+    }
+
+    @Override
+    protected Optional<Item> get(String key, Attempt attempt) {
+        return store.get(key, attempt.remaining());
+    }
+
+    @Override
+    protected Optional<String> put(Put put, Attempt attempt) {
+        return store.put(put, attempt.remaining());
+    }
+
+    @Override
+    protected boolean delete(String key, String expectedVersion, Attempt attempt) {
+        return store.delete(key, expectedVersion, attempt.remaining());
+    }
+
+    @Override
+    protected List<Item> list(String prefix, String after, int limit, Attempt attempt) {
+        return store.list(prefix, after, limit, attempt.remaining());
+    }
+
+    @Override
+    protected ScanPage scan(String prefix, String cursor, int limit, Attempt attempt) {
+        return store.scan(prefix, cursor, limit, attempt.remaining());
+    }
+
+    @Override
+    protected void readClock(Attempt attempt) {
+        store.readClock(attempt.remaining());
+    }
+
+    @Override
+    public boolean hasKeyOrder() {
+        return store.hasKeyOrder();
+    }
+
+    @Override
+    public int maxValueBytes() {
+        return store.maxValueBytes();
+    }
+
+    @Override
+    public boolean isDurable() {
+        return store.isDurable();
+    }
+
+    @Override
+    public Optional<ServerClock> clock() {
+        return store.clock();
+    }
+
+    @Override
+    public Optional<ChangeFeed> changeFeed() {
+        return store.changeFeed();
+    }
+
+    @Override
+    public void suspend() {
+        runner.disconnect(store::suspend);
+    }
+
+    @Override
+    protected void closeConnections() {
+        store.close();
+    }
+}
