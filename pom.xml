@@ -61,6 +61,7 @@
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bolt.version>1.6.12</bolt.version>
     <checker-qual.version>3.55.1</checker-qual.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
     <commons-io.version>2.22.0</commons-io.version>
     <commons-lang.version>3.22.0</commons-lang.version>
     <disruptor.version>3.4.4</disruptor.version>
@@ -76,6 +77,7 @@
     <!-- The last version for Java 17. -->
     <derby.version>10.16.1.1</derby.version>
     <hikari.version>7.0.2</hikari.version>
+    <httpcore.version>4.4.16</httpcore.version>
     <httpcore5.version>5.4.4</httpcore5.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jctools.version>4.0.5</jctools.version>
@@ -304,6 +306,22 @@
             <artifactId>guava</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <!-- The AWS SDK and its HTTP clients ask for different versions of these three. -->
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore5.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents</groupId>
+        <artifactId>httpcore</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>

@@ -29,7 +29,7 @@
     <etcd.groups>${locker.groups}</etcd.groups>
     <kubernetes.groups>com.grack,org.apache.httpcomponents.core5,org.snakeyaml</kubernetes.groups>
     <mongodb.groups>org.mongodb,org.slf4j</mongodb.groups>
-    <dynamodb.groups>software.amazon,org.apache.httpcomponents.core5,org.reactivestreams,org.slf4j</dynamodb.groups>
+    <dynamodb.groups>software.amazon,org.apache.httpcomponents,commons-codec,commons-logging,org.reactivestreams,org.slf4j</dynamodb.groups>
     <drivers.groups>com.h2database</drivers.groups>
   </properties>
 
@@ -95,6 +95,17 @@
     <dependency>
       <groupId>io.locker</groupId>
       <artifactId>locker-dynamodb</artifactId>
+      <!-- The command needs only the HTTP client that the backend uses. -->
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -340,6 +351,7 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <includeGroupIds>${dynamodb.groups}</includeGroupIds>
+              <excludeGroupIds>org.apache.httpcomponents.client5,org.apache.httpcomponents.core5</excludeGroupIds>
               <outputDirectory>${project.build.directory}/lib/dynamodb</outputDirectory>
             </configuration>
           </execution>

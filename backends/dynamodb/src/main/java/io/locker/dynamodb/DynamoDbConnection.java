@@ -1,7 +1,6 @@
 package io.locker.dynamodb;
 
 import io.locker.internal.Credentials;
-import io.locker.spi.TimeSource;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +28,9 @@ record DynamoDbConnection(DynamoDbClient client, Runnable forgetSecret, Runnable
     }
 
     /** Builds a client for an address, without using the network. */
-    static DynamoDbConnection create(DynamoDbAddress address, TimeSource time) {
-        PooledHttpClient http = new PooledHttpClient(address.tls(), time);
+    static DynamoDbConnection create(DynamoDbAddress address) {
+        SuspendableHttpClient http =
+                new SuspendableHttpClient(() -> address.tls().load().context());
         AtomicReference<@Nullable AwsCredentials> cached = new AtomicReference<>();
         Credentials key = address.accessKey();
         DynamoDbClientBuilder builder = DynamoDbClient.builder()
@@ -44,7 +44,7 @@ record DynamoDbConnection(DynamoDbClient client, Runnable forgetSecret, Runnable
             builder.endpointOverride(address.endpoint());
         }
         DynamoDbClient client = builder.build();
-        return new DynamoDbConnection(client, () -> cached.set(null), http::closeConnections, () -> {
+        return new DynamoDbConnection(client, () -> cached.set(null), http::suspend, () -> {
             http.close();
             client.close();
         });

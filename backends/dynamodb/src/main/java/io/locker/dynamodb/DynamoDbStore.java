@@ -59,7 +59,7 @@ final class DynamoDbStore implements VersionedStore {
     /** Opens the store at an address. */
     static DynamoDbStore open(OpenRequest request) {
         DynamoDbAddress address = DynamoDbAddress.of(request);
-        return new DynamoDbStore(DynamoDbConnection.create(address, request.time()), address.options(), request);
+        return new DynamoDbStore(DynamoDbConnection.create(address), address.options(), request);
     }
 
     /** Returns the table as it was when the store was opened. */

@@ -121,15 +121,16 @@ final class DynamoDbRequestsTest {
     }
 
     @Test
-    void theDependenciesOfferTheSdkNoHttpClient() {
-        assertThat(ServiceLoader.load(SdkHttpService.class)).isEmpty();
-        assertThat(ServiceLoader.load(SdkAsyncHttpService.class)).isEmpty();
+    void theApplicationKeepsTheDefaultHttpClientsOfTheSdk() {
+        assertThat(ServiceLoader.load(SdkHttpService.class))
+                .anyMatch(service -> service.getClass().getSimpleName().startsWith("Apache5"));
+        assertThat(ServiceLoader.load(SdkAsyncHttpService.class)).isNotEmpty();
     }
 
     @Test
     void readsAreConsistentAndSurviveAServerError() {
         VersionedStore store = open();
-        server.next(FAILURE);
+        server.next(FAILURE, DISCONNECT);
 
         assertThat(store.get("la", SOON)).isEmpty();
         assertThat(store.list("l", "", 1, SOON)).isEmpty();

@@ -1,6 +1,5 @@
 package io.locker.dynamodb;
 
-import io.locker.internal.TlsOptions;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.TimeSource;
@@ -39,8 +38,6 @@ final class DynamoDbTestStore implements VersionedStoreSubject {
     /** Prepares a client such as an application has, with the SDK's default retries. */
     static DynamoDbClientBuilder applicationClient(int port) {
         return DynamoDbClient.builder()
-                .httpClientBuilder(
-                        defaults -> new PooledHttpClient(new TlsOptions(null, null, null), TimeSource.system()))
                 .endpointOverride(URI.create("http://127.0.0.1:" + port))
                 .region(Region.US_EAST_1)
                 .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("dummy", "dummy")));

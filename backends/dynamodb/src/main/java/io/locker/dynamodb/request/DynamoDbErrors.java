@@ -5,6 +5,7 @@ import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.dynamodb.request.DynamoDbRequests.Kind;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.Objects;
@@ -32,6 +33,9 @@ final class DynamoDbErrors {
 
     /** Returns whether a request changed nothing, and may succeed after a pause. */
     static boolean isWorthRepeating(RuntimeException failure, Kind kind) {
+        if (failure.getCause() instanceof IOException) {
+            return kind == Kind.READ && !couldNotConnect(failure);
+        }
         return failure instanceof AwsServiceException response
                 && (isRejection(response)
                         ? response.isThrottlingException() || CONFLICTS.contains(code(response))
