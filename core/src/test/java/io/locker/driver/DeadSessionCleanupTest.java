@@ -21,9 +21,11 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many clients share the search for what the dead left behind. */
+@Tag("ci")
 final class DeadSessionCleanupTest {
     private static final int CLIENTS = 40;
 

@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What many locks and many leases cost a client of a store. */
+@Tag("ci")
 class ManyLocksTest {
     private static final LockerOptions OPTIONS = LockerOptions.defaults().withLease(Duration.ofDays(1));
 

@@ -17,6 +17,7 @@ import java.util.logging.Logger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** Threads, delays and log entries do not grow with the number of elections. */
 @Isolated
 @Timeout(180)
+@Tag("ci")
 class ManyElectionsTest {
     private static final int ELECTIONS = 200;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * Claims with work in several processes, with a store whose answers get lost and to which requests come late: no work
  * is done twice, and what owners are told is so.
  */
-@Tag("one-java")
+@Tag("ci")
 class WorkInDisorderTest {
     private static final int RUNS = 300;
     private static final int STEPS = 400;

@@ -20,11 +20,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** How a shard group handles slow and failing listeners, outages and invalid names. */
 @Timeout(180)
+@Tag("ci")
 class ShardGroupTest {
     private static final int SHARDS = 6;
 

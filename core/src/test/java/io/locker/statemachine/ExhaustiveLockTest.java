@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  * All that a few sessions with one claim each can do to a lock: every operation in every state that can be reached.
  * States that differ in tokens, numbers and the time of day only are the same.
  */
-@Tag("one-java")
+@Tag("ci")
 class ExhaustiveLockTest {
     private static final List<Demand> MODES =
             Stream.of(LockMode.values()).map(Demand::of).toList();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The real lock against the naive one, under random operations in random writes. */
-@Tag("one-java")
+@Tag("ci")
 class LockDifferentialTest {
     private static final List<LockMode> MODES = List.of(LockMode.values());
     private static final List<String> SESSIONS = List.of("a", "b", "c", "d");

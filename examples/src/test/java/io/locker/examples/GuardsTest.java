@@ -23,12 +23,14 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.sqlite.SQLiteDataSource;
 import redis.clients.jedis.RedisClient;
 
 /** The guards in the documents: each lets the holder in, and refuses one that comes too late. */
+@Tag("ci")
 class GuardsTest {
     /** With a time to wait, the client asks again if so short a lease ends before the grant. */
     private static final AcquireOptions SHORT_LEASE = AcquireOptions.within(Await.EVENTUALLY)

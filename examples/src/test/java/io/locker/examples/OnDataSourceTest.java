@@ -7,9 +7,11 @@ import io.locker.api.Hold;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
+@Tag("ci")
 final class OnDataSourceTest {
 
     @Test

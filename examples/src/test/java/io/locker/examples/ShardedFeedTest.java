@@ -8,9 +8,11 @@ import io.locker.api.ShardMember;
 import io.locker.testkit.Await;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The example of shard ownership. */
+@Tag("ci")
 class ShardedFeedTest {
     @Test
     void twoInstancesEachConsumeHalfOfTheFeed() {

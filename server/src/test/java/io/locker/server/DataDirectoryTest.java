@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the ownership and the file permissions of a data directory. */
 @Timeout(180)
-@Tag("one-java")
+@Tag("ci")
 final class DataDirectoryTest {
     @TempDir
     private Path folder;

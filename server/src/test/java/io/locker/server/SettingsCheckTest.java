@@ -17,10 +17,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests checking the settings without starting a node. */
+@Tag("ci")
 final class SettingsCheckTest {
     @TempDir
     private Path root;

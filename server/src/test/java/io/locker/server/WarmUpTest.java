@@ -9,9 +9,11 @@ import io.locker.server.access.Credentials;
 import io.locker.server.remote.ScriptedServer;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the requests with which a node warms up its code. */
+@Tag("ci")
 final class WarmUpTest {
     @Test
     void eachRoundIsGrantedAndEveryEighthHandsTheLockOver() {

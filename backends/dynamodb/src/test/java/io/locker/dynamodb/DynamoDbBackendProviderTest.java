@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** Addresses, the checks of the table, and {@code locker doctor}. */
+@Tag("ci")
 final class DynamoDbBackendProviderTest {
     private static final String REPLICAS = "\"Replicas\": [{\"RegionName\": \"eu-west-1\"}],";
     private static final String STREAM = "\"StreamSpecification\": {\"StreamViewType\": \"NEW_AND_OLD_IMAGES\"},";
@@ -141,7 +142,6 @@ final class DynamoDbBackendProviderTest {
     }
 
     @Test
-    @Tag("ci")
     void theServersCertificateMustBeTrustedAndNameIt(@TempDir Path folder) {
         TestCertificate certificate = TestCertificate.make(folder, "san=ip:127.0.0.1");
         TlsOptions files = new TlsOptions(null, certificate.certificate(), certificate.key());

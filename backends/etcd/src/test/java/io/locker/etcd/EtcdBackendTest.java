@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the behaviour that is specific to etcd. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 final class EtcdBackendTest {
     private static final LockName NAME = new LockName("orders");
     private static final NewSession SESSION = new NewSession("one", Duration.ofMillis(300_001), "me");

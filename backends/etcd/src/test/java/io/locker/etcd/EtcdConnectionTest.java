@@ -2,7 +2,9 @@ package io.locker.etcd;
 
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.StoreConnectionContract;
+import org.junit.jupiter.api.Tag;
 
+@Tag("ci")
 final class EtcdConnectionTest extends StoreConnectionContract {
     private final EtcdTestStore store = EtcdTestStore.shared();
 

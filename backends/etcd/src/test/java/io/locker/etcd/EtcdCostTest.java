@@ -27,11 +27,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts requests. The clients' clock is frozen, so they send no heartbeat and never poll. */
+@Tag("ci")
 final class EtcdCostTest {
     private static final LockName NAME = new LockName("orders");
     private static final Duration LONG = Duration.ofMinutes(5);

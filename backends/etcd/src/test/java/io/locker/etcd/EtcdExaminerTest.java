@@ -8,9 +8,11 @@ import io.locker.testkit.Examination;
 import io.locker.testkit.server.EtcdLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code locker doctor} finds on a real etcd. */
+@Tag("ci")
 final class EtcdExaminerTest {
     @Test
     void anAlarmIsFoundAndNothingElse() {

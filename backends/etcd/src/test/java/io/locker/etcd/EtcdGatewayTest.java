@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An address that offers etcd's JSON gateway, but no gRPC. */
+@Tag("ci")
 final class EtcdGatewayTest {
     private final int etcdPort = TestServers.shared(EtcdLaunchConfig.PLAIN).port();
     private final Http1OnlyProxy proxy = new Http1OnlyProxy(etcdPort);
@@ -92,7 +93,6 @@ final class EtcdGatewayTest {
     }
 
     @Test
-    @Tag("ci")
     void aProxyWithTlsMustShowACertificateForItsName(@TempDir Path folder) throws Exception {
         TestCertificate files = TestCertificate.make(folder, "san=ip:127.0.0.1");
         String parameters = "?ca=" + files.certificate() + "&cert=" + files.certificate() + "&key=" + files.key();

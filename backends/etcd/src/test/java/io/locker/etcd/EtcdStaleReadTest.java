@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A member answers reads from an earlier state, as it can after a pause. */
+@Tag("ci")
 final class EtcdStaleReadTest {
 
     private static final LockName NAME = new LockName("a");

@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which connection a request takes, and what is known of a request that fails. */
+@Tag("ci")
 final class EtcdTransportTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

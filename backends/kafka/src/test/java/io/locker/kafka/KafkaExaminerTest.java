@@ -6,9 +6,11 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code locker doctor} finds on a real Kafka. */
+@Tag("ci")
 final class KafkaExaminerTest {
     @Test
     void aSingleReplicaAndAnUnsafeSettingAreFound() throws Exception {

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Locker assumes of Kafka's own clients. */
+@Tag("ci")
 final class KafkaSharedClientsTest {
     private static KafkaSharedClients connect(KafkaTestTopic topic) {
         return KafkaSharedClients.connect(

@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests fenced writes in the log of the locks: only those of the actual holder are valid. */
 @Timeout(180)
+@Tag("ci")
 final class KafkaWritesTest {
     private final KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
     private final Locker one = client();

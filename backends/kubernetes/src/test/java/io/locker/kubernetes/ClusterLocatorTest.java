@@ -18,12 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Finds clusters in an environment, a home and a pod of the test's own. Nothing connects. */
+@Tag("ci")
 final class ClusterLocatorTest {
     private static final String CONFIG = """
             apiVersion: v1

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 final class MongoBackendTest {
     private static final Duration TIMEOUT = MongoTestStore.TIMEOUT;
 
@@ -134,7 +135,6 @@ final class MongoBackendTest {
 
     /** The driver keeps trying until the timeout, and on a busy machine no handshake may have ended by then. */
     @ParameterizedTest
-    @Tag("ci")
     @ValueSource(booleans = {false, true})
     void aWrongReplicaSetIsALastingFailure(boolean direct) {
         String address = place.address() + "&replicaSet=wrong&directConnection=" + direct;
@@ -199,7 +199,6 @@ final class MongoBackendTest {
     }
 
     @Test
-    @Tag("ci")
     void aPageIsWholeEvenIfOneResponseCannotHoldIt() {
         try (VersionedStore store = MongoTestStore.connect(place.address())) {
             String largest = "\u20ac".repeat(store.maxValueBytes() / 3);
@@ -212,7 +211,6 @@ final class MongoBackendTest {
     }
 
     @Test
-    @Tag("ci")
     void aReadDoesNotWaitForThePeriodicFlushOfTheJournal() {
         try (TestServer server = TestServers.own(MongoLaunchConfig.PLAIN);
                 MongoTestStore own = new MongoTestStore(server.url());

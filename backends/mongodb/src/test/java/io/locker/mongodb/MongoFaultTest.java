@@ -18,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What a call reports if it fails. The tests run in turn, because a server has only one setting of a fail point. */
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("ci")
 final class MongoFaultTest {
     private static final Duration TIMEOUT = MongoTestStore.TIMEOUT;
     private static final Put CREATE = new Put("l1", null, "first", Set.of());

@@ -29,9 +29,11 @@ import org.bson.Document;
 import org.bson.codecs.StringCodec;
 import org.bson.codecs.configuration.CodecRegistries;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Locks on an application's own client, whose settings are as weak as they can be. */
+@Tag("ci")
 final class MongoOptionsTest {
     private final Queue<BsonDocument> commands = new ConcurrentLinkedQueue<>();
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real NIS master whose map lags, that restarts, is full or is misconfigured. */
+@Tag("ci")
 class NisFaultTest {
     private static final LockName NAME = new LockName("orders");
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests broker failures: the error messages, and what they claim about the outcome. */
+@Tag("ci")
 final class RabbitFailureTest {
     private static final Duration SHORT = Duration.ofSeconds(1);
 

@@ -8,11 +8,13 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.spi.BackendUri;
 import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Limits of the broker. */
+@Tag("ci")
 final class RabbitLimitsTest {
     @ParameterizedTest
     @CsvSource(

@@ -17,11 +17,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how participants handle messages in their stream that are duplicated or come from a later version. */
+@Tag("ci")
 final class RabbitSharedStreamTest {
 
     /** A timeout that is never reached, because every failure here is reported immediately. */

@@ -8,9 +8,11 @@ import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests queues that already exist when Locker connects. */
+@Tag("ci")
 final class RabbitStreamSetupTest {
     private final RabbitTestStream testStream = RabbitTestStream.shared();
 

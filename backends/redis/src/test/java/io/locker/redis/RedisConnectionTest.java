@@ -22,6 +22,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** One connection and many threads. */
 @Isolated
+@Tag("ci")
 final class RedisConnectionTest {
     private static final TimeSource TIME = TimeSource.system();
 

@@ -24,12 +24,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What locks cost the server, counted by the server. */
 @Isolated
+@Tag("ci")
 final class RedisCostTest {
     private static final int NAMES = Repetitions.of(500, 2_000, 20_000);
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client finds the primary when some nodes of its address are gone, silent or out of date. */
+@Tag("ci")
 final class RedisDiscoveryTest extends RedisFaultTestBase {
     private static String sentinelAddress(TestServer sentinel) {
         return "redis-sentinel://127.0.0.1:" + sentinel.port() + "#mymaster";
@@ -73,7 +74,6 @@ final class RedisDiscoveryTest extends RedisFaultTestBase {
 
     /** The primary answers after more than an equal share of the request timeout. */
     @Test
-    @Tag("ci")
     void aSlowPrimaryIsReachedHoweverManyNodesAreListed() {
         try (FaultProxy slow = new FaultProxy(server().port());
                 FaultProxy silent = new FaultProxy(server().port())) {
@@ -94,7 +94,6 @@ final class RedisDiscoveryTest extends RedisFaultTestBase {
     }
 
     @Test
-    @Tag("ci")
     void oneListedClusterNodeIsEnoughEvenAfterItIsGone() {
         try (ReplicatedShard shard = new ReplicatedShard();
                 StoreBackend store = RedisTestStore.open(shard.primary.url(), LONG);
@@ -112,7 +111,6 @@ final class RedisDiscoveryTest extends RedisFaultTestBase {
     }
 
     @Test
-    @Tag("ci")
     void anUnrelatedClusterAtALearnedAddressIsNotUsed() {
         open().close();
         try (ReplicatedShard shard = new ReplicatedShard();

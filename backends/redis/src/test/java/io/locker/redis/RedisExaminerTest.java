@@ -11,9 +11,11 @@ import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code locker doctor} finds on a real Redis. */
+@Tag("ci")
 final class RedisExaminerTest {
     private static final RedisLaunchConfig SOUND =
             RedisLaunchConfig.PLAIN.with("--appendonly", "yes", "--appendfsync", "always");

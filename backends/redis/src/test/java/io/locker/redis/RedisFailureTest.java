@@ -21,9 +21,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests server failures: the error messages, and what they claim about the outcome. */
+@Tag("ci")
 final class RedisFailureTest extends RedisFaultTestBase {
     @Test
     void aServerThatDoesNotRespondLeavesTheOutcomeUnknown() {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The backend needs no library, and touches none that the program has. Each test starts a JVM. */
+@Tag("ci")
 final class RedisIsolationTest {
     private final RedisTestStore store = RedisTestStore.shared();
 
@@ -29,7 +30,6 @@ final class RedisIsolationTest {
     }
 
     @Test
-    @Tag("ci")
     void locksAreTakenOnTheModulePathWithoutThem() throws Exception {
         String modules = join(jar(Locker.class, "io.locker.core"), jar(RedisOptions.class, "io.locker.redis"));
         // A program may not share a package with a module, so this one runs from its source.
@@ -44,7 +44,6 @@ final class RedisIsolationTest {
 
     /** No version of a library can matter if none of its classes is loaded. */
     @Test
-    @Tag("ci")
     void noClassOfAnotherClientIsLoadedEvenIfItIsThere() {
         assertThat(run("-verbose:class", "-cp", System.getProperty("java.class.path")))
                 .contains("io.locker.redis.RespDecoder", "done in")

@@ -8,9 +8,11 @@ import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the traffic between the server and clients that have already seen a long queue. */
+@Tag("ci")
 final class RedisLongQueueTest {
     @Test
     void noArrivalHandOverOrPollTransfersTheWholeQueue() throws InterruptedException {

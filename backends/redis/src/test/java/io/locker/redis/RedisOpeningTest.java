@@ -12,9 +12,11 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the problems that a server can have when a client connects, and their error messages. */
+@Tag("ci")
 final class RedisOpeningTest extends RedisFaultTestBase {
     @Test
     void aRefusedConnectionIsReportedAtOnce() {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a client opens a new connection, and when it does not. */
+@Tag("ci")
 final class RedisReconnectTest extends RedisFaultTestBase {
     private final AtomicReference<String> user = new AtomicReference<>("first");
     private final RedisOptions rotating = RedisOptions.defaults()
@@ -170,7 +171,6 @@ final class RedisReconnectTest extends RedisFaultTestBase {
     }
 
     @Test
-    @Tag("ci")
     void manyCallersThatTimeOutDoNotReconnectOneByOne() throws Exception {
         open().close();
         try (FaultProxy counter = new FaultProxy(server().port());

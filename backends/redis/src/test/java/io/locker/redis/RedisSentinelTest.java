@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests a primary and a replica that a Sentinel monitors. */
 @Timeout(180)
+@Tag("ci")
 final class RedisSentinelTest {
     private static final LockName NAME = new LockName("orders/42");
     private static final int SOME_GRANTS = 200;
@@ -88,7 +89,6 @@ final class RedisSentinelTest {
      * The old primary keeps its role for ten seconds, and a session that is not renewed on the new one expires sooner.
      */
     @Test
-    @Tag("ci")
     void aPlannedFailoverGivesNoSecondHolder() throws Exception {
         try (Locker first = Locker.open(uri);
                 Hold hold = first.lock(NAME.value()).acquire(within(Await.SOON));

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The threads of a backend, and what runs on them. */
 @Isolated
+@Tag("ci")
 final class RedisThreadsTest {
     private static final LockName NAME = new LockName("orders/42");
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the behaviour that is specific to ZooKeeper. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 final class ZooKeeperBackendTest {
     private static final LockName NAME = new LockName("orders");
     private static final Duration LONG = Duration.ofMinutes(5);

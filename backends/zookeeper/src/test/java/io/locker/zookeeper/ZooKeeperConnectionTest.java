@@ -2,7 +2,9 @@ package io.locker.zookeeper;
 
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.StoreConnectionContract;
+import org.junit.jupiter.api.Tag;
 
+@Tag("ci")
 final class ZooKeeperConnectionTest extends StoreConnectionContract {
     private final ZooKeeperTestStore store = ZooKeeperTestStore.shared();
 

@@ -23,9 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counts requests and writes. The clients' clock stands still, so they send no heartbeat and never poll. */
+@Tag("ci")
 final class ZooKeeperCostTest {
     private static final LockName NAME = new LockName("orders");
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 final class ZooKeeperSecurityTest {
     private static final String JAAS = "java.security.auth.login.config";
 

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class FaultMatrixTest {
     /** Two processes share no in-memory locks, so both are granted the same name. */
     @Test
-    @Tag("ci")
     void theCheckFindsAPlantedSecondHolder(@TempDir Path directory) throws IOException {
         try (ChildProcess one = host(directory);
                 ChildProcess other = host(directory)) {
@@ -37,7 +37,6 @@ class FaultMatrixTest {
 
     /** The two processes act like the clients of two leaders after a split. */
     @Test
-    @Tag("ci")
     void theProbeOfAFailoverFindsAPlantedSecondLeader(@TempDir Path directory) throws IOException {
         try (ChildProcess one = host(directory);
                 ChildProcess other = host(directory)) {
@@ -52,7 +51,6 @@ class FaultMatrixTest {
     }
 
     @Test
-    @Tag("ci")
     void theProbeFindsNoViolationWhereLocksAreShared(@TempDir Path directory) throws IOException {
         String address = "file:" + directory.resolve("locks");
         try (ChildProcess one = host(directory);

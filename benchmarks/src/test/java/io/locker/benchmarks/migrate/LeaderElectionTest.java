@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.integration.leader.AbstractCandidate;
 import org.springframework.integration.leader.Context;
@@ -23,6 +24,7 @@ import org.springframework.integration.support.leader.LockRegistryLeaderInitiato
 import org.springframework.integration.support.locks.DefaultLockRegistry;
 
 /** Spring Integration's leader election over Locker: whoever has lost the lock leads no longer. */
+@Tag("ci")
 class LeaderElectionTest {
     private static final AtomicInteger PLACES = new AtomicInteger();
     private static final long HEARTBEAT_MILLIS = 20;

@@ -18,6 +18,7 @@ import java.util.concurrent.locks.Lock;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.redisson.Redisson;
@@ -28,6 +29,7 @@ import org.springframework.integration.redis.util.RedisLockRegistry;
 
 /** Whoever takes both locks excludes those who know only the old one, and those who know only the new one. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class SwitchOverTest {
     private final TestServer server = TestServers.own(RedisLaunchConfig.PLAIN);
     private final RedissonClient redisson = connectByRedisson();

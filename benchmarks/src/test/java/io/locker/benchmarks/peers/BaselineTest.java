@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class BaselineTest {
     @TempDir
     Path temp;
@@ -23,7 +24,6 @@ class BaselineTest {
     }
 
     @Test
-    @Tag("ci")
     void aClientOfTheBaselineCannotFallBackOnTodaysLocker() throws IOException {
         try (ChildProcess child = ChildProcess.start(Baseline.parse(temp + "/*").clientOptions(temp))) {
             assertThatThrownBy(() -> ChildClient.open(child, Competitor.LOCKER_FILE, "memory:"))

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A back-up and a restore as an operator types them, with the exit codes that the documents promise. */
-@Tag("one-java")
 @Tag("ci")
 class BackupCommandsTest {
     private static final Duration AT_MOST = Duration.ofMinutes(3);

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>The canaries are modules with the real parent POM, built by one run of Maven, so that what is tested is the flags
  * that the product is compiled with.
  */
-@Tag("one-java")
 @Tag("ci")
 class CompileGatesTest {
 

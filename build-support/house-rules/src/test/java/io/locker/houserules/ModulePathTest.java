@@ -16,12 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program takes locks with Locker's jars on the module path, on the class path, and divided between the two. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
+@Tag("each-java")
 class ModulePathTest {
     private static final String DECLARATION = "module app { requires io.locker.core; requires java.sql; }";
     private static final String PROGRAM = """

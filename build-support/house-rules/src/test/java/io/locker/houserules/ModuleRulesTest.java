@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The modules keep the {@link ModuleRules} and the {@link ClockRule}, and planted classes do not. */
-@Tag("one-java")
+@Tag("ci")
 class ModuleRulesTest {
 
     private static final String PROVIDERS = "src/main/resources/META-INF/services/io.locker.spi.BackendProvider";

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * test command itself. State and caches go to a directory of the test. What is only to be read stands in a block marked
  * {@code text} or {@code console}.
  */
-@Tag("one-java")
 class ReadmeCommandsTest {
 
     private static final String TEST_COMMAND = "./mvnw verify";

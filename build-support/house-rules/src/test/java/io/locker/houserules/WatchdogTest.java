@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.Programs;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Runs {@code .ci/watchdog} on shell scripts that stand in for Maven. */
 @EnabledOnOs(OS.LINUX)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 final class WatchdogTest {
     private static final int MAY_RESTART = 124;
     private static final int MUST_FAIL = 1;

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Plants faults on real servers, and checks each tool that should report them. Sound set-ups must stay quiet. */
 @Tag("ci")
-@Tag("one-java")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 final class PlantedFaultsTest {

@@ -29,9 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No command but {@code run} creates anything at an address, which may be mistyped. */
-@Tag("one-java")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("ci")
 final class ReadingCommandsTest {
     private static final String REPORT = "check the address";
 
@@ -58,7 +58,6 @@ final class ReadingCommandsTest {
         assertReportsAndCreatesNothing(UnusedPlace.on(backend, folder));
     }
 
-    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"mysql", "mysql-database", "redis", "zookeeper", "mongodb", "kubernetes", "dynamodb"})
     void theSameHoldsOnTheOtherStores(String backend, @TempDir Path folder) throws Exception {
@@ -94,7 +93,6 @@ final class ReadingCommandsTest {
     }
 
     /** An idle client leaves no key in etcd, so an unused prefix looks like any other. */
-    @Tag("ci")
     @Test
     void lookingWritesNoKeyInEtcd(@TempDir Path folder) throws Exception {
         UnusedPlace place = UnusedPlace.on("etcd", folder);

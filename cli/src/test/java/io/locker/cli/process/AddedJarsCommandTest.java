@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The command with a driver or a backend that the user has added, beside a broken jar. */
-@Tag("one-java")
+@Tag("ci")
+@Tag("each-java")
 final class AddedJarsCommandTest extends CommandTest {
     private Path drivers() {
         return file("my drivers");

@@ -10,11 +10,13 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An address that no shell has read leads where it is meant to, or nowhere. */
+@Tag("ci")
 final class AddressTest extends CommandTest {
     private final String self = Installation.shared().command().get(0);
 

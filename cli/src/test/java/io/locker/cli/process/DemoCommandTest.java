@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 
 /** {@code locker demo}, with the processes that it starts and freezes. */
 @Tag("ci")
-@Tag("one-java")
 final class DemoCommandTest extends CommandTest {
     private static final Duration WHOLE = Duration.ofMinutes(2);
     private static final Path RECORDED = Path.of("../docs/demo.jsonl").toAbsolutePath();

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.TestServers;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code locker doctor} as a process. The tests of each backend plant its misconfigurations. */
+@Tag("ci")
 final class DoctorCommandTest extends CommandTest {
     @Test
     void aStoreIsCreatedOnlyOnRequest() {

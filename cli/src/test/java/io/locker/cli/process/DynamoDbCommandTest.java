@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The command on dynalite, which stands in for DynamoDB. */
 @Tag("ci")
-@Tag("one-java")
 final class DynamoDbCommandTest extends VersionedStoreCommandTest {
     private final String address = DynaliteLaunchConfig.address(
             TestServers.shared(DynaliteLaunchConfig.PLAIN).port(),

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The commands that look at locks. */
-@Tag("one-java")
+@Tag("ci")
 final class InspectionCommandsTest extends CommandTest {
 
     @Nested
@@ -89,7 +89,6 @@ final class InspectionCommandsTest extends CommandTest {
     }
 
     @Nested
-    @Tag("ci")
     class Showing {
 
         @Test
@@ -145,7 +144,6 @@ final class InspectionCommandsTest extends CommandTest {
     }
 
     @Nested
-    @Tag("ci")
     class Waiting {
 
         @Test
@@ -209,7 +207,6 @@ final class InspectionCommandsTest extends CommandTest {
     }
 
     @Nested
-    @Tag("ci")
     class Watching {
 
         @Test
@@ -238,7 +235,6 @@ final class InspectionCommandsTest extends CommandTest {
     }
 
     @Nested
-    @Tag("ci")
     class Helping {
 
         @Test

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Plants a fault in a job that has succeeded, and checks what {@code locker jobs} reports without an option. */
-@Tag("one-java")
+@Tag("ci")
 final class JobFaultsTest extends CommandTest {
     private static final String STOPS_CLEANLY = "trap 'exit 0' TERM; echo held; while :; do sleep 0.05; done";
 
@@ -64,7 +64,6 @@ final class JobFaultsTest extends CommandTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("ci")
     void theStateFollowsTheSituation(Situation situation) throws IOException {
         Path script = Files.writeString(file("job.sh"), "#!/bin/sh\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
@@ -80,7 +79,6 @@ final class JobFaultsTest extends CommandTest {
     }
 
     @Test
-    @Tag("ci")
     void aMissingCommandKeepsItsExitCodeWithoutABackend() {
         TestProcess run = run("--at", "file:/dev/null/locks", "--history", "job", "--", "./gone.sh");
 

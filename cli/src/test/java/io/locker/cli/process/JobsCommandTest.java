@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code locker run} records runs, and {@code locker jobs} lists and checks them. */
-@Tag("one-java")
+@Tag("ci")
 final class JobsCommandTest extends CommandTest {
 
     @Test
@@ -30,7 +30,6 @@ final class JobsCommandTest extends CommandTest {
     }
 
     @Test
-    @Tag("ci")
     void aCheckFailsForAJobWithoutRecordedRuns() {
         assertThat(output(1, "jobs", "--succeeded-within", "1h")).isEmpty();
         assertThat(output(0, "run", "--once-per", "1h", "--no-history", "a", "--", "true"))

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The command on a Kubernetes API server, with the Role that Locker ships. */
 @Tag("ci")
-@Tag("one-java")
 final class KubernetesCommandTest extends VersionedStoreCommandTest {
     private final String address =
             TestServers.shared(KubernetesLaunchConfig.PLAIN).url() + "&prefix=" + UUID.randomUUID();

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script that starts the command. */
 @Tag("ci")
+@Tag("each-java")
 final class LauncherTest extends CommandTest {
     private TestProcess launch(Path launcher, Map<String, String> environment, String... words) {
         List<String> command = new ArrayList<>(List.of(launcher.toString()));

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 
 /** The command on locks in a MariaDB database. */
 @Tag("ci")
-@Tag("one-java")
 final class MariaDbCommandTest extends ServerBackendCommandTest {
     private static final AtomicInteger NUMBERS = new AtomicInteger();
 

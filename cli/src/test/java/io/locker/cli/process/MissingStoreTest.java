@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that take no lock create nothing at a path that the user gave. */
-@Tag("one-java")
 @Tag("ci")
 final class MissingStoreTest extends CommandTest {
 

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The command on MongoDB, as a user with a password. */
 @Tag("ci")
-@Tag("one-java")
 final class MongoCommandTest extends VersionedStoreCommandTest {
     private final String server = TestServers.shared(MongoLaunchConfig.PLAIN).url();
     private final String database = UUID.randomUUID().toString();

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** {@code locker top} and {@code locker ui} as processes. */
 @Tag("ci")
-@Tag("one-java")
 final class MonitorCommandsTest extends CommandTest {
 
     @Test

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The command with the real servers and tools of NIS. */
+@Tag("ci")
 final class NisCommandTest extends CommandTest {
     private static final String YPCAT = "ypcat -d locker.test -h 127.0.0.1 ";
 

@@ -10,11 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Jobs that many machines start and one is to do. */
-@Tag("one-java")
+@Tag("ci")
 final class RunOnceTest extends CommandTest {
 
     @Nested
-    @Tag("ci")
     class OncePer {
 
         @Test

@@ -17,13 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Signals to the command reach the child, and end a wait. */
+@Tag("ci")
+@Tag("each-java")
 final class SignalTest extends CommandTest {
     /** Says each signal that it gets, and ends after TERM. */
     private static final String TELLS = "for s in INT HUP QUIT USR1 USR2; do trap \"echo got $s\" $s; done;"
             + " trap 'echo got TERM; exit 3' TERM; echo held; while :; do sleep 0.05; done";
 
     @Nested
-    @Tag("ci")
     class WhileTheChildRuns {
 
         @ParameterizedTest

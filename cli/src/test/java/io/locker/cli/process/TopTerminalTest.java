@@ -24,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code locker top} on a pseudo-terminal, under a shell that does not repair the terminal's mode. */
 @Tag("ci")
-@Tag("one-java")
 @EnabledOnOs(OS.LINUX)
 final class TopTerminalTest extends CommandTest {
     private static final String ENTER = "\u001b[?1049h";

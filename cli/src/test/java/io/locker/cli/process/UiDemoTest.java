@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** {@code locker ui --demo} has something for every view of the page, and touches no real locks. */
 @Tag("ci")
-@Tag("one-java")
 final class UiDemoTest extends CommandTest {
     private static final List<String> COUNTS =
             List.of("\"cycles\":1,", "\"elections\":1,", "\"shardGroups\":1,", "\"failedJobs\":3}");

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The time to wait is also for a place that is not responding. */
-@Tag("one-java")
 @Tag("ci")
 final class UnreachableBackendTest extends CommandTest {
     private final TestServer server = TestServers.own(RedisLaunchConfig.PLAIN.with("--requirepass", "right"));

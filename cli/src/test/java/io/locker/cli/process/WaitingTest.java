@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Waiting for one's turn, in order and not longer than wanted. */
-@Tag("one-java")
+@Tag("ci")
 final class WaitingTest extends CommandTest {
 
     @Nested
@@ -42,7 +42,6 @@ final class WaitingTest extends CommandTest {
     }
 
     @Nested
-    @Tag("ci")
     class InLine {
 
         @Test
@@ -87,7 +86,6 @@ final class WaitingTest extends CommandTest {
     }
 
     @Nested
-    @Tag("ci")
     class AfterThePlaceWasLost {
         private static final String LOST = "locker: The position in the queue was lost; rejoining at the end."
                 + " name=a: The session ended while the claim was waiting";

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Plants faults and sound set-ups on real backends, and checks what {@code top} and the page say about them. */
+@Tag("ci")
 final class MonitorFaultsTest {
     private static final AcquireOptions PLAIN = AcquireOptions.defaults();
     private static final int KAFKA_PARTITIONS = 8;
@@ -65,7 +66,6 @@ final class MonitorFaultsTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("ci")
     void onRedis(Setup setup) throws InterruptedException {
         check(setup, TestServers.shared(RedisLaunchConfig.PLAIN).url() + "?prefix=" + UUID.randomUUID());
     }

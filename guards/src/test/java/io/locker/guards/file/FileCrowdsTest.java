@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Files that many write at once: processes and threads. */
 @Tag("ci")
-@Tag("one-java")
 class FileCrowdsTest {
     @TempDir
     Path directory;

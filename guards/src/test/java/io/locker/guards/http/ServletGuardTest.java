@@ -28,8 +28,10 @@ import org.apache.catalina.startup.Tomcat;
 import org.apache.tomcat.util.descriptor.web.FilterDef;
 import org.apache.tomcat.util.descriptor.web.FilterMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class ServletGuardTest extends HttpGuardContract {
     /** Kept, because the settings of a logger that nobody keeps are forgotten. */
     private static final Logger OF_TOMCAT = Logger.getLogger("org.apache");

@@ -3,7 +3,6 @@ package io.locker.guards.jdbc;
 import org.junit.jupiter.api.Tag;
 
 @Tag("ci")
-@Tag("one-java")
 class HsqldbGuardTest extends JdbcGuardContract {
 
     HsqldbGuardTest() {

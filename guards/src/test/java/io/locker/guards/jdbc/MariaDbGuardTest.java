@@ -2,7 +2,7 @@ package io.locker.guards.jdbc;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("one-java")
+@Tag("ci")
 class MariaDbGuardTest extends JdbcGuardContract {
 
     MariaDbGuardTest() {

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** The trigger on a table that has partitions, which somebody may change and truncate by themselves. */
 @Tag("ci")
-@Tag("one-java")
 class PostgresPartitionTest {
     private static final FencingToken FIVE = new FencingToken(5);
     private static final FencingToken SIX = new FencingToken(6);

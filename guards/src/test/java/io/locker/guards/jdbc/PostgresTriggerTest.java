@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("one-java")
+@Tag("ci")
 class PostgresTriggerTest {
     private static final FencingToken FIVE = new FencingToken(5);
     private static final FencingToken SIX = new FencingToken(6);

@@ -19,9 +19,11 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Against a server in cluster mode, which refuses keys of different slots. */
+@Tag("ci")
 class LettuceGuardTest extends RedisGuardContract {
     private static TestServer server;
     private static RedisClient client;

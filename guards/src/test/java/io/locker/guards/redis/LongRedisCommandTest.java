@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
 /** Commands with more arguments than Lua unpacks at once. */
+@Tag("ci")
 final class LongRedisCommandTest {
     private final Jedis jedis =
             new Jedis(URI.create(TestServers.shared(RedisLaunchConfig.PLAIN).url()), 60_000);

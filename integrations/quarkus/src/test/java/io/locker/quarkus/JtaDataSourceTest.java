@@ -29,11 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks in the pool of Quarkus, which ties each connection to the transaction of the thread that touches it. */
+@Tag("ci")
 final class JtaDataSourceTest {
     private static final LockerOptions PATIENT =
             LockerOptions.defaults().withLease(Duration.ofMinutes(5)).withRequestTimeout(Await.EVENTUALLY);

@@ -34,6 +34,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** A guarded method whose caller has already read something in a {@code REPEATABLE READ} transaction. */
+@Tag("ci")
 class GuardSnapshotTest {
     @AutoClose
     private final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
@@ -72,7 +73,6 @@ class GuardSnapshotTest {
     }
 
     @Test
-    @Tag("ci")
     void noUpdateIsLostOnMariaDb() throws Exception {
         try (TestServer server = TestServers.own(new MariaDbLaunchConfig())) {
             assertNoUpdateIsLost("mariadb", server, "mysql", "root");

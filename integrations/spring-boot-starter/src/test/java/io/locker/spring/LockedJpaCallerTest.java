@@ -23,10 +23,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.OptimisticLockingFailureException;
 
 /** What a locked call means for the caller's entities, statements and connection. */
+@Tag("ci")
 class LockedJpaCallerTest {
     @AutoClose
     private static final JpaApplication APPLICATION = new JpaApplication();

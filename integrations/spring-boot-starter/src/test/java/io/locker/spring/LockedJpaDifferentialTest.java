@@ -17,10 +17,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.hibernate.Hibernate;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.dao.ConcurrencyFailureException;
 
 /** Random programs, one test for each rule. {@code -Djpa.programs} and {@code -Djpa.seed} choose more or other ones. */
+@Tag("ci")
 class LockedJpaDifferentialTest {
     private static final int PROGRAMS = Integer.getInteger("jpa.programs", 150);
     private static final long FIRST_SEED = Long.getLong("jpa.seed", 1);

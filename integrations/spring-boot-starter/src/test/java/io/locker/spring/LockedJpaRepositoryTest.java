@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.data.domain.Page;
 import org.springframework.data.domain.Pageable;
@@ -15,6 +16,7 @@ import org.springframework.data.jpa.repository.Query;
 import org.springframework.data.jpa.repository.support.JpaRepositoryFactory;
 
 /** Spring Data inspects the queries that it creates, and inside a locked method these are proxies. */
+@Tag("ci")
 class LockedJpaRepositoryTest {
     @AutoClose
     private static final JpaApplication APPLICATION = new JpaApplication();

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Access rules whose groups come from real directories. */
+@Tag("ci")
 class DirectoryGroupsTest {
     private static final String ALLOW = "\nallow @writers acquire a/*\n";
 

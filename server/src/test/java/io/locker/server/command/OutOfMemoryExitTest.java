@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that a process exits when it runs out of memory, whichever thread gets the error. */
 @Timeout(120)
+@Tag("ci")
 final class OutOfMemoryExitTest {
 
     /** The ways in which a thread gets and handles an OutOfMemoryError. */

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
-@Tag("one-java")
 class ClusterTest {
     private static final long LONG = 60_000;
 
@@ -57,6 +56,7 @@ class ClusterTest {
     }
 
     @Nested
+    @Tag("ci")
     class Leading {
         @Test
         void aFollowerNamesTheLeaderToItsClients() {

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many claims, locks and sessions on one node; the benchmark {@code crowd} measures what they cost. */
-@Tag("one-java")
 @OneAtATime
 @Timeout(120)
 @Tag("ci")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that are named by IPv6 addresses. */
 @Timeout(120)
-@Tag("one-java")
+@Tag("ci")
 final class Ipv6Test {
     private static final String HOST = "[::1]";
 

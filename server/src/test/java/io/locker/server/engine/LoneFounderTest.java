@@ -20,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node founds a cluster alone, the cluster grows, and the node restarts with its settings but without its data. */
 @Tag("ci")
 @Timeout(120)
-@Tag("one-java")
 final class LoneFounderTest {
     /** A spelling of the loopback address that a node treats as a name reachable from other machines. */
     private static final String REACHABLE = "127.1";

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node that restarts without its data, or with outdated data. */
 @Timeout(120)
-@Tag("one-java")
+@Tag("ci")
 final class LostDiskTest {
     private static final long LONG = 60_000;
     private static final int LOST = 1;
@@ -152,7 +152,6 @@ final class LostDiskTest {
     }
 
     @Test
-    @Tag("ci")
     void aNodeThatLostItsDiskRejoinsAutomaticallyAsAVoter() throws IOException {
         startCluster();
         long token = grant("s", "a");
@@ -182,7 +181,6 @@ final class LostDiskTest {
     }
 
     @Test
-    @Tag("ci")
     void aNewClusterBeginsWhenTheLastOfItsNodesHasStarted() {
         start(0, 1);
         Await.until(
@@ -198,7 +196,6 @@ final class LostDiskTest {
     }
 
     @Test
-    @Tag("ci")
     void aCopyOfADataDirectoryIsDetected() throws IOException {
         startCluster();
         grant("s", "a");
@@ -214,7 +211,6 @@ final class LostDiskTest {
     }
 
     @Test
-    @Tag("ci")
     void anIncompleteDirectoryIsRefused() throws IOException {
         startCluster();
         grant("s", "a");
@@ -231,7 +227,6 @@ final class LostDiskTest {
     }
 
     @Test
-    @Tag("ci")
     void aDirectoryOfAnEarlierVersionIsAccepted() throws IOException {
         startCluster();
         long token = grant("s", "a");

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that every bug planted around the server's nodes, or in its clients, is found within a few seeds. */
 @Tag("ci")
-@Tag("one-java")
 @Tag("alone")
 @Execution(ExecutionMode.CONCURRENT)
 final class ServerPlantedBugTest {

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the back-up of each release, and the data directory of its killed node: a snapshot and later entries. */
+@Tag("ci")
 class ServerReleasedDataTest {
 
     @ParameterizedTest
@@ -45,7 +46,6 @@ class ServerReleasedDataTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"f686587", "54d2a9c5"})
-    @Tag("one-java")
     void aRestoredNodeKeepsTheHoldsAndRaisesTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         NodeAddress self =

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The service contract on a server node that is shared by the whole suite. */
-@Tag("one-java")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 final class ServerServiceContractTest extends ServiceContract {
     private Nodes nodes;
 

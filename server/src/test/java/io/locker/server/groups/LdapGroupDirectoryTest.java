@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Groups from a real OpenLDAP. */
+@Tag("ci")
 class LdapGroupDirectoryTest {
     private static final Map<String, Set<String>> WRITERS = Map.of("writers", Set.of("ann", "bob"));
     private static final String ENTRIES = """

@@ -21,11 +21,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests clients that connect during an election, as a client in another language would. */
+@Tag("ci")
 final class ClientsDuringElectionTest {
     private static final Duration LONGEST_HOLD = Duration.ofSeconds(1);
 

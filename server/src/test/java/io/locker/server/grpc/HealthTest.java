@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @OneAtATime
 @Timeout(180)
+@Tag("ci")
 final class HealthTest {
     private static void awaitHealth(int port, ServingStatus expected) {
         ManagedChannel channel =

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A node that has stalled finds requests in its sockets whose clients have given up. */
 @Timeout(180)
+@Tag("ci")
 final class AbandonedRequestTest {
     private static final int LOCKS = 12;
     private static final String RETRIED = "{\"wait\":\"5m\",\"ttl\":\"1h\",\"requestId\":\"retried\"}";
@@ -36,7 +37,6 @@ final class AbandonedRequestTest {
     }
 
     @Test
-    @Tag("ci")
     void aStalledFollowerNeitherEvictsARetryNorLeavesALock(@TempDir Path root) throws Exception {
         try (HttpCluster cluster = new HttpCluster(root, 3, HttpLimits.defaults())) {
             int follower = cluster.nodes().follower();

@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client that knows only a follower, and follows no redirect. */
 @Timeout(180)
+@Tag("ci")
 final class ForwardingTest {
     @Test
     void aFollowerServesAsTheLeaderDoes(@TempDir Path root) throws Exception {

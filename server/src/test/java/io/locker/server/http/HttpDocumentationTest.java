@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the examples in the HTTP API's documentation run, and print what the page shows. */
 @Timeout(180)
+@Tag("ci")
 class HttpDocumentationTest {
     private static final Path PAGE = Path.of("../docs/http-api.md");
     private static final Pattern FENCE = Pattern.compile("(?ms)^```(sh|json)\n(.*?)^```$");

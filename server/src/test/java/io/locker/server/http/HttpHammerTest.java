@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Many clients acquire and release at random; the resource checks that there are never two holders at once. */
 @OneAtATime
 @Timeout(120)
-@Tag("one-java")
 @Tag("ci")
 class HttpHammerTest {
     private static final int CLIENTS = 12;

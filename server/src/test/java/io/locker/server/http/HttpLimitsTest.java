@@ -28,12 +28,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that one client cannot harm others. */
 @Timeout(180)
+@Tag("ci")
 class HttpLimitsTest {
     /** The value for timeouts that a test does not examine; longer than any wait in the test. */
     private static final Duration NEVER = Duration.ofMinutes(5);

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The metrics of a running node, and the alert rules and the dashboard that read them. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 final class MonitoringTest {
     private static final Path ALERTS = Path.of("../deploy/prometheus/alerts.yml");
     private static final Path DASHBOARD = Path.of("../deploy/grafana/locker.json");

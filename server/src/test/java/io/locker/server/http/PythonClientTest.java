@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The Python client of the examples, against real nodes. */
 @Timeout(240)
-@Tag("one-java")
+@Tag("ci")
 final class PythonClientTest {
     private static final Path EXAMPLE = Path.of("../examples/python").toAbsolutePath();
 
@@ -69,7 +69,6 @@ final class PythonClientTest {
     }
 
     @Test
-    @Tag("ci")
     void aClientWaitsItsTurnAndLearnsOfABreak() {
         try (HttpCluster cluster = HttpCluster.alone(root)) {
             Client client = cluster.client();
@@ -93,7 +92,6 @@ final class PythonClientTest {
     }
 
     @Test
-    @Tag("ci")
     void aClientThatReachesNoNodeGivesUpItsHold() {
         try (HttpCluster cluster = HttpCluster.alone(root);
                 TestProcess holder = python("-c", HOLDER, "60", "6", cluster.url(0))) {
@@ -109,7 +107,6 @@ final class PythonClientTest {
     }
 
     @Test
-    @Tag("ci")
     void aHoldOutlastsItsLeaseAndTheLossOfTheLeader() {
         try (HttpCluster cluster = new HttpCluster(root, 3, HttpLimits.defaults())) {
             int leader = cluster.nodes().leader();

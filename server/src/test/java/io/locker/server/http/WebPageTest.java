@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The web page as the lock server serves it. */
 @Timeout(180)
+@Tag("ci")
 final class WebPageTest {
     private static final String RULES = """
             allow ann acquire ann/*
@@ -175,7 +176,6 @@ final class WebPageTest {
     }
 
     @Test
-    @Tag("ci")
     void httpClientsInADeadlockAreShownAsFarAsTheyHaveNames() {
         start(1, open(UiSettings.Mode.READ));
         for (String claim : List.of("a ann", "b bob", "b ann", "a bob", "c", "d", "d", "c")) {
@@ -239,7 +239,6 @@ final class WebPageTest {
     }
 
     @Test
-    @Tag("ci")
     void aFollowerForwardsAndShowsTheLossOfTheMajority() throws IOException {
         TestCluster cluster = start(3, withRules(UiSettings.Mode.READ));
         acquire("ann/secret", as("ann"));

@@ -32,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the Node.js client in the examples, which uses the published schema and the standard gRPC library. */
 @Timeout(400)
-@Tag("one-java")
 @Tag("ci")
 class NodeJsClientTest {
     private static final Path EXAMPLES = Path.of("..", "examples", "node");

@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node on a small disk of its own, which fills up. Needs root. */
 @OneAtATime
 @Timeout(400)
-@Tag("one-java")
 @Tag("ci")
 final class FullDiskTest {
     /** Less than one write buffer. RocksDB reserves that much if it can, and the test would have to fill it first. */

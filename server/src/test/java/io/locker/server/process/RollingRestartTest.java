@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Timeout;
  */
 @OneAtATime
 @Timeout(400)
-@Tag("one-java")
 @Tag("ci")
 final class RollingRestartTest {
     /** Short enough for heartbeats while nodes come and go; two thirds of it outlast an election on a busy machine. */

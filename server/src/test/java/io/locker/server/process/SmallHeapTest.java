@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests nodes with a small heap: clients that keep acquiring are refused, and a node that runs out of memory exits. */
-@Tag("one-java")
 @OneAtATime
 @Timeout(300)
 @Tag("ci")

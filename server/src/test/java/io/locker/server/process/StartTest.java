@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 @OneAtATime
 @Timeout(120)
 @Tag("ci")
+@Tag("each-java")
 final class StartTest {
     @Test
     void aNodePrintsTheAbsolutePathOfItsDirectory() throws Exception {

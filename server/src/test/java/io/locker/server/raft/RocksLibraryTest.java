@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.testkit.TestProcess;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisabledOnOs(OS.WINDOWS)
+@Tag("ci")
+@Tag("each-java")
 final class RocksLibraryTest {
 
     /** A process that loads RocksDB and dies. */

@@ -9,12 +9,14 @@ import io.locker.testkit.TestProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.WALRecoveryMode;
 
+@Tag("ci")
 final class RocksSettingsTest {
 
     /** A process in which a second thread applies the settings while the first is still loading the library. */

@@ -8,10 +8,12 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotWriter;
 import io.locker.server.log.LogStateMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a failed snapshot is reported to SOFAJRaft, which otherwise waits for it and never starts another. */
+@Tag("ci")
 final class SnapshotFaultTest {
     @TempDir
     Path directory;

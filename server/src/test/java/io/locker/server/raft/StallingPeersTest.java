@@ -16,12 +16,14 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests two nodes, as remain of three after a crash. Each node's address leads to a proxy in front of it. */
 @Timeout(180)
+@Tag("ci")
 final class StallingPeersTest {
     private static final String PROXY_HOST = "127.0.0.2";
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(200);

@@ -16,12 +16,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests cluster administration by an operator who knows the address of only one node. */
 @Timeout(240)
+@Tag("ci")
 final class ClusterAdministrationTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests gRPC clients that are given the HTTP ports. */
 @Timeout(180)
+@Tag("ci")
 final class HttpPortTest {
     @TempDir
     private Path root;
@@ -55,7 +56,6 @@ final class HttpPortTest {
 
     /** The kernel accepts connections for a frozen node, as it does for this socket. */
     @Test
-    @Tag("ci")
     void aBackUpDoesNotWaitForAFrozenNode() throws Exception {
         Path file = root.resolve("backup");
         try (TestCluster cluster = TestCluster.start(root, 1);

@@ -17,12 +17,14 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node that was added later, and whose client ports are not in the other nodes' settings. */
 @Timeout(120)
+@Tag("ci")
 final class JoinedNodeTest {
     private static final Duration SOON = Duration.ofSeconds(40);
 

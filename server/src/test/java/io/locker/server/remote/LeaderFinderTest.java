@@ -34,7 +34,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests how a client finds the leader, and what it reports if no node serves. */
 @Isolated("it measures how long a client looks for a leader")
-@Tag("one-java")
+@Tag("ci")
 final class LeaderFinderTest {
     private final ScriptedServer core = new ScriptedServer();
     private final GrpcEndpoint endpoint = core.serve();

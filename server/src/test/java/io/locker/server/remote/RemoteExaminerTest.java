@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code locker doctor} finds on lock servers. */
+@Tag("ci")
 final class RemoteExaminerTest {
     private static Examination examine(TestCluster cluster, int node) {
         return Examination.of(
@@ -23,7 +24,6 @@ final class RemoteExaminerTest {
     }
 
     @Test
-    @Tag("ci")
     void aMemberThatIsDownIsFoundFromAnyNode(@TempDir Path root) {
         try (TestCluster cluster = TestCluster.start(root, 3)) {
             int asked = (cluster.leader() + 1) % 3;
@@ -49,7 +49,6 @@ final class RemoteExaminerTest {
     }
 
     @Test
-    @Tag("ci")
     void aDataDirectoryThatIsGoneOrReplacedIsFound(@TempDir Path root) throws IOException {
         Path data = root.resolve("node-0");
         try (TestCluster cluster = TestCluster.start(root, 1);
@@ -82,7 +81,6 @@ final class RemoteExaminerTest {
     }
 
     @Test
-    @Tag("ci")
     void twoServersInOneAddressAreFound(@TempDir Path root) {
         try (TestCluster first = TestCluster.start(root.resolve("first"), 1);
                 TestCluster second = TestCluster.start(root.resolve("second"), 1)) {

@@ -5,6 +5,5 @@ import org.junit.jupiter.api.Tag;
 
 /** The lock contract on the lock server. */
 @Tag("ci")
-@Tag("one-java")
 @RunsReducedContract
 final class RemoteLockContractTest extends RemoteLockContract {}

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Tests locks over a connection that is lost and re-established. */
-@Tag("one-java")
 @Execution(ExecutionMode.CONCURRENT)
 final class RemoteReconnectTest {
     /** Heartbeats are sent every third of this lease, and the other two thirds outlast a pause of a busy machine. */
@@ -60,6 +59,7 @@ final class RemoteReconnectTest {
     }
 
     @Test
+    @Tag("ci")
     void aHoldSurvivesAConnectionThatIsCutOrSilentlyLost() throws Exception {
         try (FaultProxy silent = new FaultProxy(cluster.port(0));
                 Locker one = open(proxy.port(), LEASE);
@@ -79,6 +79,7 @@ final class RemoteReconnectTest {
     }
 
     @Test
+    @Tag("ci")
     void aWaiterGetsTheLockEvenIfTheGrantMessageIsLost() throws Exception {
         try (Locker holder = open(cluster.port(0), LONG);
                 Locker waiter = open(proxy.port(), LONG)) {
@@ -97,6 +98,7 @@ final class RemoteReconnectTest {
     }
 
     @Test
+    @Tag("ci")
     void aClientCutOffPastItsLeaseIsToldAndCanAcquireAgain() throws Exception {
         try (Locker locker = open(proxy.port(), Duration.ofSeconds(1))) {
             Hold hold = locker.lock("a").acquire();

@@ -4,13 +4,11 @@ import io.locker.testkit.ServiceContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The service contract on a server node that is shared by the whole suite. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("one-java")
 final class RemoteServiceContractTest extends ServiceContract {
     private TestCluster cluster;
 

@@ -32,12 +32,14 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests locks over HTTP on a real node with TLS and access control. */
 @Timeout(180)
+@Tag("ci")
 final class SecuredHttpTest {
     private static final String RULES = """
             allow ann acquire jobs/*

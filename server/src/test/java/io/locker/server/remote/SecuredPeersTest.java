@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests real nodes that authenticate each other with mutual TLS. */
-@Tag("one-java")
 @Timeout(120)
 @Tag("ci")
 class SecuredPeersTest {

@@ -28,12 +28,15 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real node with TLS and access control, and real clients. */
 @Timeout(180)
+@Tag("ci")
+@Tag("each-java")
 class SecuredServerTest {
     private static final String RULES = """
             allow ann acquire jobs/*

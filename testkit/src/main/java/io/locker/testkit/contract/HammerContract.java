@@ -58,6 +58,7 @@ abstract class HammerContract extends ContractPart {
     @Test
     @Timeout(120)
     @DetectsKnownFault({"U2", "U5", "C5", "C7", "B4"})
+    @Tag("ci")
     void manyProcessesTakeTurnsForAWhile(TestReporter reporter) throws Exception {
         hammer(reporter, A_WHILE, false);
     }

@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The limits that a checkup applies to all backends. */
+@Tag("ci")
 final class CheckupTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 

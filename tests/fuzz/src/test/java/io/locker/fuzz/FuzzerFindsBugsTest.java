@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Planted mistakes, one for each kind of input, which fuzzing must find: otherwise it looks at nothing. */
-@Tag("one-java")
 @Tag("ci")
 class FuzzerFindsBugsTest {
     private static final int FOUND = 77;

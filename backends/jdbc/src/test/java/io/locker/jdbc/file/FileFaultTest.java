@@ -31,10 +31,12 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how the file backend behaves, and what it reports, when its files have problems. */
+@Tag("ci")
 final class FileFaultTest {
     private static final LockName NAME = new LockName("orders/42");
     private static final Duration SHORT = Duration.ofMillis(300);

@@ -8,10 +8,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A file backend on a file system that has no room left. */
+@Tag("ci")
 final class FileFullDiskTest {
     private static final Duration LONG = Duration.ofSeconds(30);
 

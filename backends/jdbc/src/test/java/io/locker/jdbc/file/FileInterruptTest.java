@@ -18,10 +18,12 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests interrupted callers. An interrupt normally closes NIO channels and ends waits, and must do neither here. */
+@Tag("ci")
 final class FileInterruptTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final int TIMES = 60;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the file backend with real processes, which are killed and frozen. */
-@Tag("one-java")
+@Tag("ci")
 final class FileMultiProcessTest {
     private static final LockName NAME = new LockName("orders/42");
     private static final Duration LONG = Duration.ofMinutes(10);
@@ -186,7 +186,6 @@ final class FileMultiProcessTest {
     }
 
     @Nested
-    @Tag("ci")
     class Races {
         private static final int PROCESSES = 8;
 

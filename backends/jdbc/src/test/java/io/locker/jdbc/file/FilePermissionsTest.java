@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which users may use the files of a backend. */
-@Tag("one-java")
 @Tag("ci")
 final class FilePermissionsTest {
     private static final LockName NAME = new LockName("orders/42");

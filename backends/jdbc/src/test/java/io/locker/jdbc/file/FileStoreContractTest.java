@@ -3,10 +3,8 @@ package io.locker.jdbc.file;
 import io.locker.testkit.StoreContract;
 import io.locker.testkit.StoreSubject;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("one-java")
 final class FileStoreContractTest extends StoreContract {
     @TempDir
     Path directory;

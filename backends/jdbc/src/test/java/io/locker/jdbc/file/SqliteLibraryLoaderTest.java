@@ -9,10 +9,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests where SQLite's native library is loaded from if the temporary directory forbids executables. */
+@Tag("ci")
+@Tag("each-java")
 final class SqliteLibraryLoaderTest {
     private static final Duration LONG = Duration.ofSeconds(30);
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code locker doctor} finds on a real MariaDB. */
+@Tag("ci")
 final class MariaDbExaminerTest {
     private static Examination examine(String address) {
         return Examination.of(new MysqlBackendProvider(), address);

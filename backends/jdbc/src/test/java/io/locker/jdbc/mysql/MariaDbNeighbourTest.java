@@ -9,8 +9,10 @@ import io.locker.testkit.server.MariaDbLaunchConfig;
 import io.locker.testkit.server.TestServers;
 import java.sql.DriverManager;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 final class MariaDbNeighbourTest extends NeighbourBehavior {
     MariaDbNeighbourTest() {
         super(new MariaDbLaunchConfig());

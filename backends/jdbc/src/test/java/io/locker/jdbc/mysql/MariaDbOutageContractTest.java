@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The outage contract on MariaDB. */
 @Tag("ci")
-@Tag("one-java")
 final class MariaDbOutageContractTest extends MysqlOutageBase {
     @Override
     protected ServerLaunchConfig server() {

@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A program's data source may use a driver's modes for failover, which reconnect and even repeat statements. */
 @Tag("ci")
-@Tag("one-java")
 final class MariaDbReconnectTest {
     private static final LockName NAME = new LockName("a");
     private static final String CLAIM = "the only claim";

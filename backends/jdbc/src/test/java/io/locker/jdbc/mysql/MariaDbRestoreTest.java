@@ -34,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restore of a real dump pauses after each statement, and clients write the keys that the dump contains. */
 @Tag("ci")
-@Tag("one-java")
 final class MariaDbRestoreTest {
     private static final Duration LONG = Duration.ofHours(1);
     private static final LockName NAME = new LockName("a");

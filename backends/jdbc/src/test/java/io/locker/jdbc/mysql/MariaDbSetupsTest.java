@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Servers with replication, Galera or TLS. */
 @Tag("ci")
-@Tag("one-java")
 final class MariaDbSetupsTest {
     @Test
     void aReplicaGrantsNothingUntilItIsPromoted() throws InterruptedException, SQLException {

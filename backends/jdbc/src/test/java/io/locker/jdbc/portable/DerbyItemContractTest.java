@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract of versioned stores on Derby. */
 @Tag("ci")
-@Tag("one-java")
 final class DerbyItemContractTest extends VersionedStoreContract {
     @Override
     protected VersionedStoreSubject createSubject() {

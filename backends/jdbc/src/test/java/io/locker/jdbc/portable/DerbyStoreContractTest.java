@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The store contract on Derby. */
 @Tag("ci")
-@Tag("one-java")
 final class DerbyStoreContractTest extends StoreContract {
     @Override
     protected StoreSubject newSubject() {

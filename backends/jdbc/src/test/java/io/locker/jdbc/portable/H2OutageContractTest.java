@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The outage contract on an H2 server, whose driver ignores JDBC's network timeout and cannot abort a connection. */
 @Tag("ci")
-@Tag("one-java")
 final class H2OutageContractTest extends OutageContract {
     private static final int COLLECTIONS = 5;
 

@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract of versioned stores on HSQLDB. */
 @Tag("ci")
-@Tag("one-java")
 final class HsqldbItemContractTest extends VersionedStoreContract {
     @Override
     protected VersionedStoreSubject createSubject() {

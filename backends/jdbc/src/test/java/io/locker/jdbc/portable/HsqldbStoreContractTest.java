@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The store contract on HSQLDB. */
 @Tag("ci")
-@Tag("one-java")
 final class HsqldbStoreContractTest extends StoreContract {
     @Override
     protected StoreSubject newSubject() {

@@ -22,6 +22,7 @@ import org.postgresql.Driver;
 
 /** Passwords of several hosts. The file is named by a property of the whole process. */
 @Isolated
+@Tag("ci")
 final class PgpassTest {
     private static final String FILE = "org.postgresql.pgpassfile";
 

@@ -22,9 +22,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several swaps in one transaction, on a server whose commits would not wait for the disk by themselves. */
+@Tag("ci")
 final class PostgresBatchTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 

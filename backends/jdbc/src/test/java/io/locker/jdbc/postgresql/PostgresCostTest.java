@@ -29,11 +29,13 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** What a lock costs: round trips, connections, rows. */
 @Isolated
+@Tag("ci")
 final class PostgresCostTest {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final LockName NAME = new LockName("cost/42");

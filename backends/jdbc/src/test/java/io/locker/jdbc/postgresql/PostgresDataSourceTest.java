@@ -30,12 +30,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** A backend on the connections of the program's own data source. */
+@Tag("ci")
 final class PostgresDataSourceTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final LockName NAME = new LockName("datasource/42");

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code locker doctor} finds on a real PostgreSQL. */
+@Tag("ci")
 final class PostgresExaminerTest {
     private static final PostgresLaunchConfig SOUND = new PostgresLaunchConfig(List.of(), 0);
 
@@ -124,8 +125,6 @@ final class PostgresExaminerTest {
     }
 
     @Test
-    @Tag("ci")
-    @Tag("one-java")
     void aStandbyMustBeSynchronous() {
         try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
                 TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
@@ -170,7 +169,6 @@ final class PostgresExaminerTest {
     }
 
     @Test
-    @Tag("ci")
     void aCertificateThatExpiresSoonIsFound(@TempDir Path folder) throws IOException {
         TestCertificate made = TestCertificate.make(folder, "san=ip:127.0.0.1");
         try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {

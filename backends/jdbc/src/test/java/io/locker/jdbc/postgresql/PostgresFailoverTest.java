@@ -47,10 +47,10 @@ final class PostgresFailoverTest {
 
     /** The server stops, and restarts with its data. */
     @Nested
+    @Tag("ci")
     class Restarts {
 
         @Test
-        @Tag("ci")
         @DetectsKnownFault({"U2", "U17"})
         void allClientsRecoverAndNoStaleTokenIsAccepted() throws Exception {
             try (TestServer server = TestServers.own(DURABLE);
@@ -86,7 +86,6 @@ final class PostgresFailoverTest {
         }
 
         @Test
-        @Tag("ci")
         void aHoldSurvivesARestartShorterThanItsLease() throws Exception {
             LockerOptions outlives = LockerOptions.defaults().withLease(Duration.ofSeconds(30));
             try (TestServer server = TestServers.own(DURABLE);
@@ -137,10 +136,10 @@ final class PostgresFailoverTest {
 
     /** A standby takes over. */
     @Nested
+    @Tag("ci")
     class Promotions {
 
         @Test
-        @Tag("ci")
         @DetectsKnownFault("U2")
         void tokensIncreaseAcrossAPromotionUnderLoad() throws Exception {
             try (TestServer primary = TestServers.own(DURABLE);
@@ -169,7 +168,6 @@ final class PostgresFailoverTest {
         }
 
         @Test
-        @Tag("ci")
         void aFrozenPrimaryDoesNotHideThePromotedStandby() throws Exception {
             try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
                     TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
@@ -216,7 +214,6 @@ final class PostgresFailoverTest {
 
         /** The new server has a different clock. */
         @Test
-        @Tag("ci")
         void aPromotedStandbyRestartsASessionsLease() throws Exception {
             Duration timeToLive = Duration.ofSeconds(1);
             try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** A stand-in for Aurora: a server that refuses {@code pg_current_wal_lsn()}. */
 @Tag("ci")
-@Tag("one-java")
 final class PostgresHiddenTimelineTest {
     private final TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
     private final PostgresTestSchema testSchema = PostgresTestSchema.on(primary);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The connections of a PostgreSQL backend that has no session. */
+@Tag("ci")
 final class PostgresIdleTest {
     private static final LockName NAME = new LockName("orders/42");
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -36,7 +37,6 @@ final class PostgresIdleTest {
     }
 
     @Test
-    @Tag("ci") // waits for the end of the listener's read
     void aSuspendedStoreDisconnectsUntilItsNextSession() {
         store.suspend();
         Await.until(LONG, "all connections are closed", () -> proxy.connections() == 0);

@@ -5,9 +5,11 @@ import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestServers;
+import org.junit.jupiter.api.Tag;
 
 /** The lock contract on PostgreSQL. */
 @RunsReducedContract
+@Tag("ci")
 final class PostgresLockContractTest extends LockContract {
 
     @Override

@@ -14,9 +14,11 @@ import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the traffic between the server and clients that have already seen a long queue. */
+@Tag("ci")
 final class PostgresLongQueueTest {
     @Test
     void aDifferentDocumentWithTheCachedRevisionIsDetected() {

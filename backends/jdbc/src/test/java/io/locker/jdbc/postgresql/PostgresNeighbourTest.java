@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client shares its server: it bounds its connections, leaves a restore alone, and accepts usual settings. */
+@Tag("ci")
 final class PostgresNeighbourTest {
     private static final LockName NAME = new LockName("a");
     private static final Duration SHORT = Duration.ofSeconds(1);
@@ -97,7 +98,6 @@ final class PostgresNeighbourTest {
         assertReadsDoNotPileUp("address");
     }
 
-    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"hikari", "reserved", "pooler"})
     void readsDoNotPileUpBehindAnyPool(String kind) throws SQLException {
@@ -136,7 +136,6 @@ final class PostgresNeighbourTest {
     }
 
     /** A session without a channel may belong to a release that would rely on an unconfirmed grant. */
-    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void waitsForAMissingStandbyAreEndedOrCounted(boolean allClientsConfirm) {

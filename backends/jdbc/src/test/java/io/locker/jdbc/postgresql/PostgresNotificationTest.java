@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that problems with the server's notifications cost only time. */
-@Tag("one-java")
 @Tag("ci")
 final class PostgresNotificationTest {
     private static final LockName NAME = new LockName("notification/42");

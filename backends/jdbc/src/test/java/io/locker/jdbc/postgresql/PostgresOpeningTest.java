@@ -36,9 +36,11 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests opening a PostgreSQL backend when the server or the schema is missing or unsuitable. */
+@Tag("ci")
 final class PostgresOpeningTest {
     private static final Duration TIMEOUT = Await.SOON;
     private static final LockName NAME = new LockName("opening/42");

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The outage contract on a {@code postgresql:} address. */
 @Tag("ci")
-@Tag("one-java")
 final class PostgresOutageContractTest extends PostgresOutageBase {
     /** Commits wait for a synchronous standby that does not exist. */
     @Override

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests use plain index scans, the only ones that do not slow down with the dead rows of a busy lock. */
+@Tag("ci")
 final class PostgresPlanTest {
     private static final LockName NAME = new LockName("busy");
     private static final String READ = "locker_read('busy')";

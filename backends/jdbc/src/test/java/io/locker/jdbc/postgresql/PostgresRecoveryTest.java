@@ -16,11 +16,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A running client recovers from lost data and from a silent host. */
+@Tag("ci")
 final class PostgresRecoveryTest {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final String RESTORE = "alter sequence SCHEMA.locker_revision restart";

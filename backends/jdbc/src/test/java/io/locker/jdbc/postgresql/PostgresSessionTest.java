@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests that sessions expire by the server's clock, which a request reads only once it has locked the session's row.
  */
+@Tag("ci")
 final class PostgresSessionTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final Duration REPLACED = Duration.ofSeconds(5);
@@ -104,7 +105,6 @@ final class PostgresSessionTest {
     }
 
     @Test
-    @Tag("ci")
     @DetectsKnownFault("U17")
     void aKilledHolderIsReplacedWithinFiveSecondsAtALeaseOfFour() {
         Duration lease = Duration.ofSeconds(4);

@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server, the database or the user have settings of their own. */
+@Tag("ci")
 final class PostgresSettingsTest {
     private static final Duration TIMEOUT = Await.SOON;
     private static final LockName NAME = new LockName("settings/42");

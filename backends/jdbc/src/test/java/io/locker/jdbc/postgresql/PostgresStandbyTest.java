@@ -43,7 +43,6 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 /** Tests which responses are trusted from a standby, and from a primary whose standby has not confirmed a write. */
-@Tag("one-java")
 @Tag("ci")
 final class PostgresStandbyTest {
     private static final LockName NAME = new LockName("standby/42");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Releases that do not wait for the disk, and what happens when a crash undoes one. */
+@Tag("ci")
 final class PostgresUnflushedReleaseTest {
     private static final Duration LONG = Duration.ofMinutes(30);
     private static final LockName NAME = new LockName("unflushed/42");
@@ -68,7 +69,6 @@ final class PostgresUnflushedReleaseTest {
 
     /** A session remembers 2,000 releases, and its lease is too long for a regular heartbeat. */
     @Test
-    @Tag("ci")
     void noReleaseWaitsForTheDiskHoweverManyNamesAreUsed() throws Exception {
         lock.acquire().release();
         testSchema.noteCommits();

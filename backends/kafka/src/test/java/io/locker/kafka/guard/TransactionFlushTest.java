@@ -18,9 +18,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A transaction commits all of its records, and none of another. */
+@Tag("ci")
 final class TransactionFlushTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 

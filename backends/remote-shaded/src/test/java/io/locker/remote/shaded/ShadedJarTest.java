@@ -16,12 +16,15 @@ import java.util.List;
 import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the shaded jar with programs that have other versions of the same libraries. */
 @Timeout(180)
+@Tag("ci")
+@Tag("each-java")
 final class ShadedJarTest {
     private static final Path TARGET = Path.of(System.getProperty("locker.target"));
 

@@ -28,6 +28,7 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** {@code locker.use=data-source} on a database without a backend of its own. */
+@Tag("ci")
 class AnyDatabaseTest {
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
@@ -107,7 +108,6 @@ class AnyDatabaseTest {
     }
 
     @Test
-    @Tag("ci")
     void anAddressWhoseServerIsDownDoesNotStopTheStart() {
         try (TestServer server = TestServers.own(new H2LaunchConfig())) {
             server.kill();

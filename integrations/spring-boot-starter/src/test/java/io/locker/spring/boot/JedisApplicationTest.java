@@ -31,6 +31,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** An application that has Jedis instead of Lettuce. */
+@Tag("ci")
 class JedisApplicationTest {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
             .withClassLoader(new FilteredClassLoader("org.springframework.boot.health", "io.lettuce", "io.netty"))
@@ -50,7 +51,6 @@ class JedisApplicationTest {
     }
 
     @Test
-    @Tag("ci")
     void theSslBundleIsUsed(@TempDir Path folder) {
         TestCertificate files = TestCertificate.make(folder, "san=ip:127.0.0.1");
         String certificate = files.certificate().toString();

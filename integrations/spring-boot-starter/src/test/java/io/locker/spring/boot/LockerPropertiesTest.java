@@ -50,6 +50,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.data.redis.connection.lettuce.RedisCredentialsProviderFactory;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+@Tag("ci")
 class LockerPropertiesTest {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
             .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
@@ -142,7 +143,6 @@ class LockerPropertiesTest {
     }
 
     @Test
-    @Tag("ci")
     void theApplicationsSslBundleSecuresTheConnections(@TempDir Path folder) {
         TestCertificate tls = TestCertificate.make(folder, "san=ip:127.0.0.1");
         String certificate = tls.certificate().toString();

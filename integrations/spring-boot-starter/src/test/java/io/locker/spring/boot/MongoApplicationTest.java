@@ -26,6 +26,7 @@ import org.springframework.data.mongodb.MongoDatabaseFactory;
 import org.springframework.data.mongodb.core.SimpleMongoClientDatabaseFactory;
 
 /** An application with {@code locker.use=mongo}. */
+@Tag("ci")
 class MongoApplicationTest {
     private static final String BOOT_4_HEALTH = "org.springframework.boot.health";
 
@@ -49,7 +50,6 @@ class MongoApplicationTest {
     }
 
     @Test
-    @Tag("ci")
     void locksLiveInTheDatabaseOfSpringData() {
         String address = url() + "/" + database;
         runner.withConfiguration(AutoConfigurations.of(MongoAutoConfiguration.class, MongoDataAutoConfiguration.class))
@@ -63,7 +63,6 @@ class MongoApplicationTest {
     }
 
     @Test
-    @Tag("ci")
     void propertiesNameTheDatabaseAndTheCollection() {
         String url = url();
         runner.withBean(MongoClient.class, () -> MongoClients.create(url))
@@ -72,7 +71,6 @@ class MongoApplicationTest {
     }
 
     @Test
-    @Tag("ci")
     void aFactoryThatMayRouteByTenantIsNotAsked() {
         try (MongoClient client = MongoClients.create(url())) {
             runner.withBean(MongoClient.class, () -> client)

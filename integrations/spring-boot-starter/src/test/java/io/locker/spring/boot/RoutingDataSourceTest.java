@@ -32,6 +32,7 @@ import org.springframework.jdbc.datasource.UserCredentialsDataSourceAdapter;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /** The locale of a thread stands for its tenant. */
+@Tag("ci")
 class RoutingDataSourceTest {
     private final ApplicationContextRunner runner = new ApplicationContextRunner()
             .withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))

@@ -30,6 +30,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** The connections are counted at the server. */
+@Tag("ci")
 class StoppedContextTest {
     /** Shorter than the time after which an idle client disconnects by itself. */
     private static final Duration PROMPTLY = Duration.ofSeconds(25);
@@ -83,7 +84,6 @@ class StoppedContextTest {
     }
 
     @Test
-    @Tag("ci")
     void aStoppedContextLeavesNoConnectionToPostgres() {
         try (TestServer postgres = TestServers.own(PostgresLaunchConfig.PLAIN)) {
             String url = "jdbc:postgresql://127.0.0.1:" + postgres.port() + "/postgres?user=postgres";

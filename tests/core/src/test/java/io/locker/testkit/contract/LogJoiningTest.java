@@ -36,6 +36,7 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /** Clients that come to a log that is not new, and entries that a client does not know. */
 @Timeout(180)
+@Tag("ci")
 final class LogJoiningTest {
     private static final int CYCLES = 6_000;
     private static final int MILLION = 1_000_000;

@@ -3,10 +3,8 @@ package io.locker.testkit.contract;
 import io.locker.memory.MemoryLog;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.PauseFreeTime;
-import org.junit.jupiter.api.Tag;
 
 /** All that is promised about locks, on a log. */
-@Tag("one-java")
 final class LogLockContractTest extends LockContract {
     @Override
     protected TimeSource clock() {

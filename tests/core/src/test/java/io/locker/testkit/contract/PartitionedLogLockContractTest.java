@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** All that is promised about locks, on a log in partitions. */
-@Tag("one-java")
 @RunsReducedContract
 @Tag("ci")
 final class PartitionedLogLockContractTest extends LockContract {

@@ -6,10 +6,8 @@ import io.locker.testkit.service.MemoryService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 
 /** All that is promised about locks, on a service. */
-@Tag("one-java")
 final class ServiceLockContractTest extends LockContract {
     @Override
     protected TimeSource clock() {

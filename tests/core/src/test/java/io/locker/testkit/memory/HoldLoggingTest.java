@@ -31,11 +31,9 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a program's log is told about its holds, so that a lock that ended or hangs is no riddle. */
-@Tag("one-java")
 class HoldLoggingTest {
     private static final AtomicInteger NAMES = new AtomicInteger();
     private static final Logger LOGGER = Logger.getLogger("io.locker.holds");

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** The moment at which a hold is lost while its holder attaches values; so narrow that it takes many attempts. */
 @Tag("alone")
-@Tag("one-java")
 @Tag("ci")
 final class LossWhileAttachingTest {
     private static final int ATTEMPTS = 4_000;

@@ -23,12 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Clients whose lines to a service end, or say nothing, while they hold and wait. */
-@Tag("one-java")
 @Timeout(180)
 final class ConnectionLossTest {
     private static final Duration LEASE = Duration.ofSeconds(5);

@@ -17,11 +17,9 @@ import io.locker.testkit.ServiceContract;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What every service promises, on the one in this process; and the harm that can be done to it. */
-@Tag("one-java")
 final class MemoryServiceTest extends ServiceContract {
     @Override
     protected ServiceSubject newSubject() {

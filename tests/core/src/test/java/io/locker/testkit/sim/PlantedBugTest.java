@@ -35,7 +35,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every planted bug is found within a few seeds, by a checker that watches over what it breaks. */
 @Tag("ci")
-@Tag("one-java")
 @Tag("alone")
 @Execution(ExecutionMode.CONCURRENT)
 final class PlantedBugTest {

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the commands in {@code docs/simulation.md} work. */
-@Tag("one-java")
 @Tag("alone")
+@Tag("ci")
 final class SimulationPageTest {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Pattern COMMAND = Pattern.compile("(?m)^(java|\\./mvnw .* -pl tests/core) .*$");
@@ -78,7 +78,6 @@ final class SimulationPageTest {
     }
 
     @Test
-    @Tag("ci")
     void theCommandForMoreSeedsWorks() throws Exception {
         assertThat(outputOf(MORE)).contains("first=50000 seeds=200 ").contains(" bad=0 ");
     }

@@ -19,9 +19,12 @@ import java.util.Base64;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
+@Tag("each-java")
 class TlsOptionsTest {
     private static TestCertificate old;
     private static TestCertificate renewed;

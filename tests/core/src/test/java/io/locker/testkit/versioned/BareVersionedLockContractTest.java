@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the lock contract on a versioned store that has neither a clock nor a change feed. */
 @Tag("ci")
-@Tag("one-java")
 @RunsReducedContract
 final class BareVersionedLockContractTest extends LockContract {
     @Override

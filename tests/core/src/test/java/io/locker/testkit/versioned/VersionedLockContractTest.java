@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the lock contract on a versioned store with a clock in whole seconds and a change feed. */
 @Tag("ci")
-@Tag("one-java")
 final class VersionedLockContractTest extends LockContract {
     @Override
     protected TimeSource clock() {

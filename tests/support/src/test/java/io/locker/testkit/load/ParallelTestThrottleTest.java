@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -17,6 +18,7 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Runs sample tests, one at a time. The build does not find them, because it takes no nested classes. */
 @Isolated
+@Tag("ci")
 final class ParallelTestThrottleTest {
     private static volatile int runningBefore;
 

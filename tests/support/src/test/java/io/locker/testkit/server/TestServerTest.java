@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.testkit.Await;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.opentest4j.TestAbortedException;
 
+@Tag("ci")
 final class TestServerTest {
 
     /** A kind of which nobody has a program. */

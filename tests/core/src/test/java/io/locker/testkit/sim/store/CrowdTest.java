@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A hundred clients that arrive at one lock at the same moment: how many round trips it takes until each has a place.
  */
 @Tag("alone")
+@Tag("ci")
 final class CrowdTest {
     private static final int CLIENTS = 100;
     private static final LockName NAME = new LockName("crowded");
