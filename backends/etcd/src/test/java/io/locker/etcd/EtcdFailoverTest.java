@@ -5,7 +5,7 @@ import io.locker.testkit.server.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 
-@Tag("slow")
+@Tag("ci")
 @Isolated
 final class EtcdFailoverTest extends StoreFailoverContract {
     @Override

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests encrypted connections, and users with minimal permissions. */
-@Tag("slow")
+@Tag("ci")
 final class RabbitSecurityTest {
     private static final String PASSWORD = "for-this-test";
 
@@ -118,6 +118,7 @@ final class RabbitSecurityTest {
     }
 
     @Test
+    @Tag("slow")
     void aRunningClientPicksUpARenewedCertificateFile(@TempDir Path own) throws Exception {
         Path ca = Files.copy(trusted, own.resolve("trusted.pem"));
         try (FaultProxy proxy = new FaultProxy(tlsPort);
@@ -145,6 +146,7 @@ final class RabbitSecurityTest {
 
     /** The kernel accepts connections for a frozen node, as it does for this socket. */
     @Test
+    @Tag("slow")
     void aFrozenNodeLeavesTimeForTheHandshakeOfTheNext() throws Exception {
         try (ServerSocket frozen = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
             takesALock(secure("behind-frozen", trusted).replace("@", "@127.0.0.1:" + frozen.getLocalPort() + ","));
@@ -165,6 +167,7 @@ final class RabbitSecurityTest {
 
     /** The entry exceeds the sockets' buffers, so the write itself blocks. */
     @Test
+    @Tag("slow")
     void aWriteEndsInTimeWhenTheBrokerStopsReadingTls() {
         Duration timeout = Duration.ofSeconds(5);
         try (ProxiedAddress proxied = ProxiedAddress.of(secure("stalled", trusted), tlsPort);

@@ -15,10 +15,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tarball and the Debian package, each installed into an empty root away from the checkout, and used there. */
-@Tag("slow")
+@Tag("ci")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "deploy/package needs the GNU tools.")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PackagingTest {
     private static final String DPKG = "PATH=$PATH:/usr/sbin:/sbin dpkg --root=$PWD --log=$PWD/dpkg.log"
@@ -101,6 +104,7 @@ class PackagingTest {
     }
 
     @Test
+    @Tag("slow")
     void theDebianPackageIsInstalledUpgradedAndPurged(@TempDir Path root) {
         Programs.need("dpkg", "dpkg");
         run(root, "mkdir -p var/lib/dpkg; " + DPKG + "--install $DIST/*.deb");
@@ -135,6 +139,7 @@ class PackagingTest {
     }
 
     @Test
+    @Tag("slow")
     void theCommandAloneSaysThatItHasNoServer(@TempDir Path root) {
         run(root, "\"$CHECKOUT/deploy/package\" --no-build --command-only . && tar -xzf locker-command-*.tar.gz");
 
@@ -147,6 +152,7 @@ class PackagingTest {
     }
 
     @Test
+    @Tag("slow")
     void dynamoDbNeedsItsOptionOrItsJars(@TempDir Path root) {
         String at = TestServers.shared(DynaliteLaunchConfig.PLAIN).url();
         String use = "/bin/locker run --at '" + at + "' a -- printenv LOCKER_NAME";
@@ -161,6 +167,7 @@ class PackagingTest {
     }
 
     @Test
+    @Tag("slow")
     void anotherBuildWithOldDatesGetsANewCache(@TempDir Path root) {
         String start = "; opt/locker/bin/locker --version; find cache -name classes -printf %T@";
         String first = run(root, UNPACK + start);

@@ -3,6 +3,7 @@ package io.locker.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.NodeAddress;
+import io.locker.server.OneAtATime;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
@@ -21,8 +22,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests three nodes whose network links are cut while clients contend for a lock. */
+@OneAtATime
 @Timeout(400)
-@Tag("slow")
+@Tag("ci")
 final class PartitionTest {
     private static final int NODES = 3;
     private static final Duration HEALED = Duration.ofSeconds(5);
@@ -98,8 +100,9 @@ final class PartitionTest {
         return Duration.ofNanos(System.nanoTime() - began);
     }
 
+    /** Checks a time only in the full tier, because CI builds other modules on the same processors. */
     private static void inTime(String what, Duration took, Duration atMost) {
-        if (took.compareTo(atMost) >= 0) {
+        if (Boolean.getBoolean("test.full") && took.compareTo(atMost) >= 0) {
             throw new Await.OutOfTime("It took too long. what=" + what + " took=" + took + " atMost=" + atMost, null);
         }
     }
@@ -131,6 +134,7 @@ final class PartitionTest {
     }
 
     @Test
+    @Tag("slow")
     void allAreCutOffFromEachOtherAndComeBack() {
         awaitMore(50);
         IntStream.range(0, NODES).forEach(network::pull);
@@ -144,6 +148,7 @@ final class PartitionTest {
 
     /** The two have no connection to the third, and each attempt to make one waits in vain. */
     @Test
+    @Tag("slow")
     void twoNodesThatRestartElectWithoutTheSilentThird() {
         for (int silent = 0; silent < NODES; silent++) {
             awaitMore(50);
@@ -158,6 +163,7 @@ final class PartitionTest {
     }
 
     @Test
+    @Tag("slow")
     void theLeaderCanReceiveButNotSend() {
         awaitMore(50);
         int leader = leader();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests restoring a cluster from a back-up after all its nodes were lost, with real processes. */
 @OneAtATime
 @Timeout(400)
-@Tag("slow")
+@Tag("ci")
 final class RestoreTest {
     private static final int FIRST_THAT_WARNS = 24;
     private static final LockerOptions PATIENT = LockerOptions.defaults().withLease(Duration.ofMinutes(1));
@@ -141,6 +141,7 @@ final class RestoreTest {
     }
 
     @Test
+    @Tag("slow")
     void oneNodeIsRestoredAndOthersJoinIt() throws Exception {
         try (ProcessCluster first = ProcessCluster.start(1);
                 Locker locker = Locker.open(first.uri(), PATIENT)) {

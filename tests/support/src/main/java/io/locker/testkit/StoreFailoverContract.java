@@ -30,6 +30,7 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract tests for a replicated store whose leader is killed or frozen while clients contend for a lock. */
@@ -56,6 +57,7 @@ public abstract class StoreFailoverContract {
     protected abstract TestCluster startCluster(int size);
 
     @Test
+    @Tag("slow")
     final void locksSurviveTheDeathOfThreeLeadersInTurn() throws Exception {
         underLoad(3, cluster -> {
             for (int round = 0; round < 3; round++) {
@@ -80,6 +82,7 @@ public abstract class StoreFailoverContract {
     }
 
     @Test
+    @Tag("slow")
     final void tokensGoOnAfterTheOnlyServerWasKilled() throws Exception {
         underLoad(1, cluster -> {
             TestServer server = cluster.leader();
@@ -90,6 +93,7 @@ public abstract class StoreFailoverContract {
     }
 
     @Test
+    @Tag("slow")
     final void clientsAreCutOffAndFrozenWhileLeadersDie() throws Exception {
         underLoad(3, this::throughProxies, cluster -> {
             for (List<FaultProxy> frozen : proxies.subList(0, 3)) {
