@@ -5,6 +5,7 @@ import io.locker.LockerOptions;
 import io.locker.cli.faults.CloudIsolation;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
+import io.locker.testkit.server.Programs;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What tests of the command share: a place for locks of their own, and an end for every process they start. */
@@ -119,6 +122,12 @@ abstract class CommandTest {
                 () -> run.descendants().stream()
                         .anyMatch(one -> one.info().command().orElse("").endsWith("/cat")));
         return run;
+    }
+
+    /** Returns the words that run a shell command on a terminal, or skips the test if that is not possible. */
+    static List<String> withTerminal(String command) {
+        Assumptions.assumeTrue(OS.LINUX.isCurrentOs(), "The test needs the program script from util-linux.");
+        return List.of(Programs.need("script", "script").toString(), "-qec", command, "/dev/null");
     }
 
     /** A file of this test. */

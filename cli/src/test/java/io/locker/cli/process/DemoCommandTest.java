@@ -115,8 +115,8 @@ final class DemoCommandTest extends CommandTest {
         }
 
         private TestProcess onTerminal(Map<String, String> environment) {
-            String command = Installation.shared().command().get(0) + " demo --replay " + RECORDED;
-            return start(List.of("script", "-qec", command, "/dev/null"), environment, Redirect.PIPE);
+            String command = Installation.shared().quoted() + " demo --replay \"" + RECORDED + "\"";
+            return start(withTerminal(command), environment, Redirect.PIPE);
         }
 
         @Test

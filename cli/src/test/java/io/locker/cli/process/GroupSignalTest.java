@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.testkit.Await;
 import io.locker.testkit.Signals;
 import io.locker.testkit.TestProcess;
+import io.locker.testkit.server.Programs;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
@@ -25,6 +26,7 @@ final class GroupSignalTest extends CommandTest {
 
     /** In a group of its own, as a job of a shell or of a supervisor is. */
     private TestProcess inOwnGroup(String... command) {
+        Programs.need("setsid", "setsid");
         List<String> words = new ArrayList<>(List.of("setsid"));
         words.addAll(Installation.shared().command());
         words.addAll(List.of("run", "a", "--"));

@@ -223,8 +223,8 @@ final class InspectionCommandsTest extends CommandTest {
 
         @Test
         void endsWhenNobodyReads() {
-            List<String> words = List.of(
-                    "sh", "-c", Installation.shared().command().get(0) + " watch --every 10ms | head -n 1; echo done");
+            List<String> words =
+                    List.of("sh", "-c", Installation.shared().quoted() + " watch --every 10ms | head -n 1; echo done");
             TestProcess watch = start(words, Map.of(), Redirect.PIPE);
             TestProcess holder = hold("a");
             watch.awaitOut("a  held by");

@@ -216,6 +216,11 @@ final class Installation {
         return List.of(directory.resolve("locker").toString());
     }
 
+    /** Returns the launcher's path as one word of a shell command. */
+    String quoted() {
+        return "\"" + directory.resolve("locker") + "\"";
+    }
+
     Path directory() {
         return directory;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.testkit.Await;
 import io.locker.testkit.Signals;
 import io.locker.testkit.TestProcess;
+import io.locker.testkit.server.Programs;
 import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -108,6 +109,7 @@ final class JobFaultsTest extends CommandTest {
     }
 
     private TestProcess startLongRun() {
+        Programs.need("setsid", "setsid");
         List<String> words = new ArrayList<>(List.of("setsid"));
         words.addAll(Installation.shared().command());
         words.addAll(List.of("run", "--history", "job", "--", "sh", "-c", STOPS_CLEANLY));

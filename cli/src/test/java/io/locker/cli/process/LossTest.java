@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
+import io.locker.testkit.server.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ final class LossTest extends CommandTest {
 
         @Test
         void endsTheWholeTree() throws IOException {
+            Programs.need("setsid", "setsid");
             Path pids = file("pids");
             // A child behind a shell, one that has left the tree, and one that has left its session too.
             String script = "sleep 60 & echo $! >> " + pids + "; (sleep 61 & echo $! >> " + pids + ");"

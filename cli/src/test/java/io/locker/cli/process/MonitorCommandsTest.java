@@ -47,7 +47,7 @@ final class MonitorCommandsTest extends CommandTest {
     }
 
     private TestProcess nested(String outer, String inner) {
-        String self = String.join(" ", Installation.shared().command());
+        String self = Installation.shared().quoted();
         return run(
                 outer,
                 "--",

@@ -30,11 +30,11 @@ final class TerminalTest extends CommandTest {
     private TestProcess onTerminal(String command, Map<String, String> environment) {
         Map<String, String> all = new HashMap<>(Map.of("TERM", "xterm", "COLUMNS", "120"));
         all.putAll(environment);
-        return start(List.of("script", "-qec", command, "/dev/null"), all, Redirect.PIPE);
+        return start(withTerminal(command), all, Redirect.PIPE);
     }
 
     private static String locker(String words) {
-        return Installation.shared().command().get(0) + " " + words;
+        return Installation.shared().quoted() + " " + words;
     }
 
     @Nested

@@ -59,9 +59,9 @@ final class TopTerminalTest extends CommandTest {
 
     /** Runs a script in which TOP stands for the command, and waits for the first list. */
     private TestProcess shell(String script) throws IOException {
-        String top = Installation.shared().command().get(0) + " top";
+        String top = Installation.shared().quoted() + " top";
         Files.writeString(file("script"), PRELUDE + script.replace("TOP", top) + "\n");
-        List<String> command = List.of("script", "-qec", "exec sh " + file("script"), "/dev/null");
+        List<String> command = withTerminal("exec sh " + file("script"));
         TestProcess shell = start(command, Map.of("TERM", "xterm"), Redirect.PIPE);
         Await.until(FILLS_CACHE, "the list", () -> shell.out().contains("HOLDER"));
         return shell;

@@ -142,7 +142,8 @@ final class WaitingTest extends CommandTest {
 
         @Test
         void worksForAnotherLock() {
-            String inner = self + " run b -- sh -c 'echo $LOCKER_NAME $LOCKER_HELD'; echo $LOCKER_NAME";
+            String inner = Installation.shared().quoted()
+                    + " run b -- sh -c 'echo $LOCKER_NAME $LOCKER_HELD'; echo $LOCKER_NAME";
             TestProcess run = run("a", "--", "sh", "-c", inner);
             assertThat(run.exitCode()).isZero();
             assertThat(run.out()).isEqualTo("b 1\na\n");

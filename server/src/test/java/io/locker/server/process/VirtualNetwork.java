@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * Simulated machines on a switch, each a network namespace of this test. Their links can be cut, and their outgoing
@@ -31,7 +30,7 @@ final class VirtualNetwork implements AutoCloseable {
             network.build();
         } catch (AssertionError e) {
             network.close();
-            Assumptions.abort("Networks cannot be made here. why=" + e.getMessage());
+            Programs.missing("netns", "this user may not create network namespaces (" + e.getMessage() + ")");
         }
         return network;
     }

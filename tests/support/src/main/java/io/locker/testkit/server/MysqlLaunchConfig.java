@@ -19,16 +19,16 @@ public record MysqlLaunchConfig() implements ServerLaunchConfig {
     /** Returns the locations of {@code mysqld}, excluding the link of that name that MariaDB installs. */
     @Override
     public List<String> programs() {
-        Stream<String> onPath = Stream.of(System.getenv("PATH").split(":", -1))
-                .map(directory -> Path.of(directory, "mysqld"))
+        Stream<String> onPath = Programs.onPath("mysqld").stream()
                 .filter(MysqlLaunchConfig::isMysql)
                 .map(Path::toString);
-        return Stream.concat(onPath, Stream.of("/usr/local/mysql/bin/mysqld")).toList();
+        return Stream.concat(onPath, Stream.of("/opt/locker-test/mysql/bin/mysqld", "/usr/local/mysql/bin/mysqld"))
+                .toList();
     }
 
     private static boolean isMysql(Path program) {
         try {
-            return program.isAbsolute() && program.toRealPath().endsWith("mysqld");
+            return program.toRealPath().endsWith("mysqld");
         } catch (IOException absent) {
             return false;
         }

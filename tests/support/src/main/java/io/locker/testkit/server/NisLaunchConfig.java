@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * A NIS master of the domain {@value #DOMAIN}, in namespaces of its own: it neither sees nor changes the accounts, the
@@ -27,7 +26,7 @@ public record NisLaunchConfig(Map<String, List<String>> sources, String options,
     /** The domain. */
     public static final String DOMAIN = "locker.test";
 
-    /** Where {@code .ci/unpack-directory-servers} puts the packages. */
+    /** Where {@code .ci/provision} puts the packages. */
     static final String UNPACKED = "/opt/locker-test";
 
     private static final String SCRIPT = "nis-server.sh";
@@ -113,7 +112,9 @@ public record NisLaunchConfig(Map<String, List<String>> sources, String options,
                 "sh",
                 "-c",
                 "mount -t overlay overlay -o lowerdir=" + UNPACKED + "/usr:/usr /usr"));
-        Assumptions.assumeTrue(refusal.isEmpty(), "This user may not create the namespaces for NIS: " + refusal);
+        if (!refusal.isEmpty()) {
+            Programs.missing(name(), "this user may not create its namespaces (" + refusal.strip() + ")");
+        }
         try (InputStream script = Objects.requireNonNull(NisLaunchConfig.class.getResourceAsStream(SCRIPT))) {
             Files.copy(script, instance.directory().resolve(SCRIPT));
             Path source = Files.createDirectory(instance.directory().resolve("source"));

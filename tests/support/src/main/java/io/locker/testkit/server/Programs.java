@@ -1,5 +1,6 @@
 package io.locker.testkit.server;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Assumptions;
 
 /**
@@ -26,6 +28,8 @@ public final class Programs {
 
     /** The kind of Locker's own server, which the build makes. */
     private static final String OWN = "locker";
+
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
     private Programs() {}
 
@@ -51,11 +55,21 @@ public final class Programs {
                 .findFirst();
     }
 
-    /** Ends the test that needs what is not there. */
-    static Path missing(String kind, String why) {
+    /**
+     * Skips the test that needs something absent, or fails it if the kind is required. Prints the reason once for each
+     * kind, because Maven only counts skipped tests.
+     *
+     * @param kind the kind of program or facility
+     * @param why what is absent
+     * @return never
+     */
+    public static Path missing(String kind, String why) {
         String reason = "There is no " + kind + ": " + (isHidden(kind) ? "LOCKER_TEST_HIDE names it" : why) + ".";
         if (names("LOCKER_TEST_REQUIRE", kind)) {
             throw new AssertionError(reason + " LOCKER_TEST_REQUIRE=" + System.getenv("LOCKER_TEST_REQUIRE"));
+        }
+        if (REPORTED.add(kind)) {
+            System.err.println("Some tests are skipped. " + reason);
         }
         return Assumptions.abort(reason);
     }
@@ -74,11 +88,13 @@ public final class Programs {
         return named.contains(kind) || (named.contains("all") && !kind.equals(OWN));
     }
 
-    private static List<Path> onPath(String name) {
-        return Arrays.stream(System.getenv("PATH").split(":", -1))
-                .filter(directory -> directory.startsWith("/"))
-                .map(directory -> Path.of(directory, name))
-                .filter(Files::isExecutable)
+    /** Returns each program of that name in the absolute directories of the PATH. */
+    static List<Path> onPath(String name) {
+        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
+                .filter(directory -> new File(directory).isAbsolute())
+                .map(directory -> new File(directory, name))
+                .filter(File::canExecute)
+                .map(File::toPath)
                 .toList();
     }
 

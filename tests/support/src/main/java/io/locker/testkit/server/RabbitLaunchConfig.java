@@ -88,6 +88,7 @@ public record RabbitLaunchConfig(List<String> settings, List<String> variables) 
 
     @Override
     public List<List<String>> prepare(ServerInstance instance) {
+        Programs.need(name(), "setpriv");
         List<String> lines = new ArrayList<>(List.of(
                 "listeners.tcp.1 = " + LOOPBACK + ":" + instance.port(),
                 "log.console = true",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.opentest4j.TestAbortedException;
@@ -30,6 +31,7 @@ final class ProgramsTest {
             named = "LOCKER_TEST_HIDE",
             matches = ".*all.*",
             disabledReason = "then that is the reason why it is missing")
+    @Tag("ci")
     void aProgramThatIsNowhereSkipsTheTestAndSaysWhereItWasLookedFor() {
         assertThatThrownBy(() -> Programs.need("nobodys", "nobodys-server"))
                 .isInstanceOf(TestAbortedException.class)
