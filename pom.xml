@@ -793,16 +793,10 @@
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
             </environmentVariables>
             <forkedProcessTimeoutInSeconds>${test.timeout}</forkedProcessTimeoutInSeconds>
+            <!-- The other settings are in junit-platform.properties of tests/support. -->
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = ${test.methodTimeout}
-                junit.jupiter.execution.timeout.threaddump.enabled = true
-                junit.jupiter.extensions.autodetection.enabled = true
-                junit.jupiter.extensions.autodetection.include = io.locker.*
-                junit.jupiter.execution.parallel.enabled = true
-                junit.jupiter.execution.parallel.mode.classes.default = concurrent
-                junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
-                junit.jupiter.execution.parallel.config.strategy = dynamic
                 junit.jupiter.execution.parallel.config.dynamic.factor = ${test.threadsPerCore}
               </configurationParameters>
             </properties>
@@ -822,11 +816,7 @@
                 <properties>
                   <configurationParameters>
                     junit.jupiter.execution.timeout.default = ${test.methodTimeout}
-                    junit.jupiter.execution.timeout.threaddump.enabled = true
-                    junit.jupiter.extensions.autodetection.enabled = true
-                    junit.jupiter.extensions.autodetection.include = io.locker.*
-                    junit.jupiter.execution.parallel.enabled = true
-                    junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
+                    junit.jupiter.execution.parallel.mode.classes.default = same_thread
                     junit.jupiter.execution.parallel.config.strategy = fixed
                     junit.jupiter.execution.parallel.config.fixed.parallelism = 2
                   </configurationParameters>
@@ -880,11 +870,6 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
           <version>3.7.0</version>
-        </plugin>
-        <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -955,8 +940,6 @@
         <module>examples</module>
         <module>benchmarks</module>
         <module>build-support/house-rules</module>
-        <!-- Runs last: list a new module there, unless another module depends on it. -->
-        <module>build-support/summary</module>
       </modules>
     </profile>
     <profile>

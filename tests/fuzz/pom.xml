@@ -146,6 +146,8 @@
                   <!-- For one input, by Jazzer; JUnit would count it for all of them. -->
                   junit.jupiter.execution.timeout.mode = disabled
                   junit.jupiter.execution.timeout.default = 10 s
+                  junit.jupiter.execution.parallel.enabled = false
+                  junit.jupiter.extensions.autodetection.enabled = false
                 </configurationParameters>
               </properties>
               <environmentVariables>

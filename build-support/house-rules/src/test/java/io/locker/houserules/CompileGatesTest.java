@@ -102,10 +102,7 @@ class CompileGatesTest {
     private static List<String> maven(Path top) {
         String artifacts = System.getProperty("locker.artifacts");
         String wrapper = REPOSITORY.root().resolve("mvnw").toString();
-        // The headings tell the canaries' output apart, and .mvn/maven.config turns them off.
-        String headings = "-Dorg.slf4j.simpleLogger.log.org.apache.maven.cli.event=info";
-        Stream<String> command =
-                Stream.of(wrapper, "-o", "-B", "-ntp", "-fae", "-T1", headings, "-f", top.toString(), "compile");
+        Stream<String> command = Stream.of(wrapper, "-B", "-fae", "-T1", "-Pci", "-f", top.toString(), "compile");
         Stream<String> where = artifacts == null ? Stream.of() : Stream.of("-Dmaven.repo.local=" + artifacts);
         return Stream.concat(command, where).toList();
     }

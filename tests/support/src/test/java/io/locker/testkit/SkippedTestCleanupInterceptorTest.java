@@ -65,6 +65,7 @@ final class SkippedTestCleanupInterceptorTest {
                         .build())
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
+                                .enableImplicitConfigurationParameters(false)
                                 .selectors(selectClass(tests))
                                 .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
                                 .build(),

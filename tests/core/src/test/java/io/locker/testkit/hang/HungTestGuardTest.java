@@ -22,6 +22,7 @@ final class HungTestGuardTest {
         public static void main(String[] arguments) {
             LauncherFactory.create()
                     .execute(LauncherDiscoveryRequestBuilder.request()
+                            .enableImplicitConfigurationParameters(false)
                             .selectors(selectClass(Deadlocked.class))
                             .build());
         }

@@ -59,6 +59,7 @@ final class ParallelTestThrottleTest {
     private static TestExecutionSummary run(Class<?> tests) {
         runningBefore = ParallelTestThrottle.running();
         LauncherDiscoveryRequest request = LauncherDiscoveryRequestBuilder.request()
+                .enableImplicitConfigurationParameters(false)
                 .selectors(selectClass(tests))
                 .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
                 .configurationParameter("junit.jupiter.execution.parallel.enabled", "true")

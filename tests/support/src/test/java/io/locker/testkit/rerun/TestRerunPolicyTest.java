@@ -58,6 +58,7 @@ final class TestRerunPolicyTest {
                         .build())
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
+                                .enableImplicitConfigurationParameters(false)
                                 .selectors(selectMethod(FailsOnce.class, method))
                                 .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
                                 .build(),
