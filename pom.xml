@@ -116,13 +116,12 @@
 
     <!-- The last Error Prone that runs on 17; the profile jdk-25 takes the current one. -->
     <errorprone.version>2.42.0</errorprone.version>
-    <!-- The profiles ci and full check the tests too. -->
-    <errorprone.excluded>.*/(generated-sources|src/test)/.*</errorprone.excluded>
     <nullaway.version>0.14.3</nullaway.version>
     <!-- The one that maven-compiler-plugin brings. -->
     <plexus-compiler.version>2.17.0</plexus-compiler.version>
-    <!-- NullAway's JSpecify mode needs a javac of 22 or later. -->
-    <nullaway.jspecify>false</nullaway.jspecify>
+    <!-- The profiles ci and full add Error Prone and the format check. -->
+    <gates.compiler>javac</gates.compiler>
+    <gates.formatPhase>none</gates.formatPhase>
     <!-- Packages whose public types and methods must have Javadoc. A module names its own. -->
     <doclint.packages>io.locker,io.locker.api,io.locker.spi</doclint.packages>
 
@@ -138,7 +137,7 @@
       path may set this to 1. -->
     <test.secondRuns>0</test.secondRuns>
     <!-- A test is interrupted after test.methodTimeout. HungTestGuard ends the JVM after test.hangSeconds without
-      progress; 0 turns it off, for a debugger. Both must stay below the limit of .ci/watchdog in .ci/run. -->
+      progress; 0 turns it off, for a debugger. Both must stay below the limit of .ci/watchdog in .ci/check. -->
     <test.methodTimeout>5 m</test.methodTimeout>
     <test.hangSeconds>360</test.hangSeconds>
     <!-- Leaves out the two lines for each test class, unless -Dtest names the classes. -->
@@ -154,6 +153,8 @@
     <test.jvm.quiet>-XX:+IgnoreUnrecognizedVMOptions -XX:-PrintWarnings -Xlog:pagesize=off</test.jvm.quiet>
     <!-- What a newer Java needs on its command line and 17 does not know. -->
     <test.jvm.args />
+    <!-- Set by .ci/full to measure coverage. -->
+    <test.jvm.agent />
   </properties>
 
   <dependencyManagement>
@@ -778,7 +779,7 @@
               <disable>${test.quiet}</disable>
             </statelessTestsetInfoReporter>
             <reuseForks>true</reuseForks>
-            <argLine>-Xmx1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.args}</argLine>
+            <argLine>-Xmx1g ${test.jvm.compiler} ${test.jvm.pages} ${test.jvm.args} ${test.jvm.agent}</argLine>
             <excludedGroups>alone,${test.excludedGroups}</excludedGroups>
             <systemPropertyVariables>
               <test.ci>${test.ci}</test.ci>
@@ -798,6 +799,11 @@
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = ${test.methodTimeout}
                 junit.jupiter.execution.parallel.config.dynamic.factor = ${test.threadsPerCore}
+                junit.jupiter.extensions.autodetection.enabled = true
+                junit.jupiter.extensions.autodetection.include = io.locker.*
+                junit.jupiter.execution.parallel.enabled = true
+                junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
               </configurationParameters>
             </properties>
           </configuration>
@@ -910,6 +916,7 @@
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.9,4)</version>
+                  <message>Locker needs Maven 3.9. Run ./mvnw, which fetches it.</message>
                 </requireMavenVersion>
                 <requirePluginVersions />
                 <dependencyConvergence />
@@ -1022,7 +1029,7 @@
             <executions>
               <execution>
                 <id>format</id>
-                <phase>validate</phase>
+                <phase>${gates.formatPhase}</phase>
                 <goals>
                   <goal>check</goal>
                 </goals>
@@ -1047,7 +1054,7 @@
       </build>
     </profile>
     <profile>
-      <!-- The gates that the module "compiler" adds to javac, in every module but that one. -->
+      <!-- Offers the compiler of the module "compiler" to every module but that one. -->
       <id>error-prone</id>
       <activation>
         <property>
@@ -1070,15 +1077,7 @@
               </dependency>
             </dependencies>
             <configuration>
-              <compilerId>javac-with-error-prone</compilerId>
-              <compilerArgs combine.children="append">
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XepExcludedPaths:${errorprone.excluded}</arg>
-                <arg>-Xep:NullAway:ERROR</arg>
-                <arg>-XepOpt:NullAway:OnlyNullMarked=true</arg>
-                <arg>-XepOpt:NullAway:JSpecifyMode=${nullaway.jspecify}</arg>
-              </compilerArgs>
+              <compilerId>${gates.compiler}</compilerId>
             </configuration>
           </plugin>
         </plugins>
@@ -1149,17 +1148,17 @@
       </activation>
       <properties>
         <errorprone.version>2.52.0</errorprone.version>
-        <nullaway.jspecify>true</nullaway.jspecify>
         <test.jvm.args>--enable-native-access=ALL-UNNAMED</test.jvm.args>
       </properties>
     </profile>
     <profile>
-      <!-- Also the tests tagged "ci", and more repetitions. -->
+      <!-- All gates, the tests tagged "ci", and more repetitions. -->
       <id>ci</id>
       <properties>
         <test.excludedGroups>slow</test.excludedGroups>
         <test.ci>true</test.ci>
-        <errorprone.excluded>.*/generated-sources/.*</errorprone.excluded>
+        <gates.compiler>javac-with-error-prone</gates.compiler>
+        <gates.formatPhase>validate</gates.formatPhase>
       </properties>
     </profile>
     <profile>
@@ -1169,7 +1168,8 @@
         <!-- A tag that no test has. An empty value would count as unset, and exclude the tests tagged "alone". -->
         <test.excludedGroups>none</test.excludedGroups>
         <test.ci>true</test.ci>
-        <errorprone.excluded>.*/generated-sources/.*</errorprone.excluded>
+        <gates.compiler>javac-with-error-prone</gates.compiler>
+        <gates.formatPhase>validate</gates.formatPhase>
         <test.full>true</test.full>
         <test.timeout>7200</test.timeout>
         <test.methodTimeout>10 m</test.methodTimeout>

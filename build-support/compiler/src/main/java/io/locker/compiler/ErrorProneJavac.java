@@ -4,8 +4,10 @@ import com.google.errorprone.ErrorProneJavaCompiler;
 import com.google.errorprone.scanner.BuiltInCheckerSuppliers;
 import com.google.errorprone.scanner.ScannerSupplier;
 import com.uber.nullaway.NullAway;
+import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import javax.inject.Named;
 import javax.tools.JavaCompiler;
 import org.codehaus.plexus.compiler.CompilerConfiguration;
@@ -29,6 +31,16 @@ public final class ErrorProneJavac extends JavacCompiler {
      */
     private static final Lock COMPILING = new ReentrantLock(true);
 
+    /** Findings are warnings, so that {@code -Dmaven.compiler.failOnWarning=false} lists all of them in one build. */
+    private static final List<String> OPTIONS = List.of(
+            "-XDcompilePolicy=simple",
+            "--should-stop=ifError=FLOW",
+            "-XepAllErrorsAsWarnings",
+            "-XepExcludedPaths:.*/generated-sources/.*",
+            "-XepOpt:NullAway:OnlyNullMarked=true",
+            // This mode needs a javac of 22 or later, and the Error Prone of the profile jdk-25.
+            "-XepOpt:NullAway:JSpecifyMode=" + (Runtime.version().feature() >= 25));
+
     /** For Maven. */
     public ErrorProneJavac() {}
 
@@ -38,9 +50,11 @@ public final class ErrorProneJavac extends JavacCompiler {
             @Override
             public CompilerResult compileInProcess(String[] arguments, CompilerConfiguration settings, String[] sources)
                     throws CompilerException {
+                String[] all =
+                        Stream.concat(Stream.of(arguments), OPTIONS.stream()).toArray(String[]::new);
                 COMPILING.lock();
                 try {
-                    return super.compileInProcess(arguments, settings, sources);
+                    return super.compileInProcess(all, settings, sources);
                 } finally {
                     COMPILING.unlock();
                 }
