@@ -93,8 +93,8 @@ class ReadmeCommandsTest {
 
     @Test
     void ciRunsTheTestCommand() {
-        assertThat(Repository.lines(REPOSITORY.root().resolve(".ci/run")))
-                .anyMatch(line -> line.contains("./mvnw -B -ntp verify"));
+        assertThat(Repository.lines(REPOSITORY.root().resolve(".ci/check")))
+                .anyMatch(line -> line.contains("maven verify"));
     }
 
     @Test
