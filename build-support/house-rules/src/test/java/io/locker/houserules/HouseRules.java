@@ -18,6 +18,7 @@ final class HouseRules {
         rules.put("the machine has no floating point", SourceRules::machineHasNoFloatingPoint);
         rules.put("the client has no synchronized blocks", SourceRules::clientHasNoSynchronizedBlocks);
         rules.put("test names are short sentences", SourceRules::testNamesAreShortSentences);
+        rules.put("each test has a tier", TierRules::eachTestHasATier);
         rules.put("tests start processes in one way", SourceRules::testsStartProcessesInOneWay);
         rules.put("libraries list their API", ApiRules::librariesListTheirApi);
         rules.put("the core exports what is imported", ExportRules::coreExportsWhatIsImported);

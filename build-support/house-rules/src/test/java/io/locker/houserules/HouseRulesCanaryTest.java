@@ -26,7 +26,22 @@ class HouseRulesCanaryTest {
     private Path directory;
 
     static Stream<Arguments> canaries() {
-        return Stream.concat(sources(), documents());
+        return Stream.concat(Stream.concat(sources(), testsWithoutATier()), documents());
+    }
+
+    private static Stream<Arguments> testsWithoutATier() {
+        String rule = "each test has a tier";
+        String file = "core/src/test/java/ATest.java";
+        String body = " { @Test void works() {} }";
+        return Stream.of(
+                arguments(rule, file, "@Tag(\"weekly\") class ATest" + body, "has the tag weekly"),
+                arguments(rule, file, "@Tag(\"alone\") class ATest" + body, "does not set test.alone"),
+                arguments(rule, file, "class ATest { @Disabled @Test void works() {} }", "has a disabled test"),
+                arguments(rule, file, "class ACheck" + body, "ACheck is not found by Maven"),
+                arguments(rule, file, "class B extends A {} abstract class A" + body, "B is not found by Maven"),
+                arguments(rule, file, "abstract class ATest" + body, "no test extends it"),
+                arguments(rule, file, "class ATest { class Inner" + body + "}", "Inner is not found by JUnit"),
+                arguments(rule, "other/src/test/java/ATest.java", "class ATest" + body, "is in a project that"));
     }
 
     private static Stream<Arguments> sources() {

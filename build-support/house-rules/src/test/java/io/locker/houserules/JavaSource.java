@@ -12,6 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.tools.DiagnosticListener;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** A Java file as the compiler reads it, before it knows any types. */
 record JavaSource(Path file, CompilationUnitTree unit, Trees trees) {
 
+    /** Several rules read the same files, and parsing takes most of their time. */
+    private static final Map<Path, JavaSource> PARSED = new ConcurrentHashMap<>();
+
     /** Looks at one node of a file and adds what is wrong with it. */
     @FunctionalInterface
     interface TreeCheck {
@@ -29,6 +35,15 @@ record JavaSource(Path file, CompilationUnitTree unit, Trees trees) {
     }
 
     static List<JavaSource> parse(List<Path> files) {
+        List<Path> unread =
+                files.stream().filter(file -> !PARSED.containsKey(file)).toList();
+        read(unread).forEach(source -> PARSED.put(source.file, source));
+        return files.stream()
+                .map(file -> Objects.requireNonNull(PARSED.get(file)))
+                .toList();
+    }
+
+    private static List<JavaSource> read(List<Path> files) {
         if (files.isEmpty()) {
             return List.of();
         }

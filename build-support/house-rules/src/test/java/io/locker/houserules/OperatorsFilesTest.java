@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a command writes and deletes only what it was told to, or what it created itself. */
-@Tag("one-java")
 class OperatorsFilesTest {
     private static final Path ROOT = Repository.here().root();
     private static final String FILE_NAME = "([a-z][a-z0-9_.-]{1,30})";
