@@ -2,12 +2,10 @@ package io.locker.jdbc.file;
 
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
-import io.locker.testkit.contract.RunsReducedContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The lock contract on a file. */
-@RunsReducedContract(withProcesses = true)
 final class FileLockContractTest extends LockContract {
     @TempDir
     Path directory;
