@@ -45,7 +45,7 @@ public @interface RunsReducedContract {
             return runs
                     ? ConditionEvaluationResult.enabled("The test is enabled for this backend.")
                     : ConditionEvaluationResult.disabled(
-                            "Another backend of this kind runs the test; use -Pfull to run it here.");
+                            "The suite runs the reduced contract; pass -Dtest.full=true to run all its tests.");
         }
 
         private static boolean isInReducedContract(ExtensionContext context) {

@@ -25,6 +25,7 @@ class PublicApiTest extends ApiContract {
                 StoreContract.class,
                 StoreSubject.class,
                 VersionedStoreContract.class,
+                VersionedOutageContract.class,
                 VersionedStoreSubject.class,
                 VersionedLockSubject.class,
                 LogContract.class,

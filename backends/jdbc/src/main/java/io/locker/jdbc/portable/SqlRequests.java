@@ -1,0 +1,137 @@
+package io.locker.jdbc.portable;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.jdbc.connection.ConnectionSource;
+import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.connection.Connections;
+import io.locker.jdbc.connection.RequestRunner;
+import io.locker.jdbc.connection.SqlErrors;
+import io.locker.jdbc.connection.SqlFailure;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.TimeSource;
+import io.locker.versioned.Attempt;
+import io.locker.versioned.StoreRunner;
+import io.locker.versioned.StoreRunner.Kind;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** Runs statements on the client's connections, and classifies their errors for the runner. Thread-safe. */
+final class SqlRequests {
+    /** Two more than heartbeats need, because one can be stuck on a dead connection. */
+    private static final int MAX_HEARTBEATS = 3;
+
+    /** The driver cancels a statement before it drops the connection, which a blocked server may not notice. */
+    private static final int CANCEL_SECONDS = 1;
+
+    /** The statements of one request. */
+    interface Work<T> {
+        /** Runs on a connection in autocommit mode; each statement should take at most {@code seconds}. */
+        T run(Connection connection, int seconds) throws SQLException;
+    }
+
+    private final ConnectionSource connections;
+    private final SqlErrors errors;
+    private final RequestRunner onConnection;
+    private final StoreRunner runner;
+    private volatile boolean inMemory;
+
+    SqlRequests(ConnectionSource connections, SqlErrors errors, int maxRequests, OpenRequest request) {
+        this.connections = connections;
+        this.errors = errors;
+        onConnection = new RequestRunner(connections, errors);
+        // Drivers and pools know only the system's clock.
+        OpenRequest inRealTime = new OpenRequest(request.uri(), request.requestTimeout(), TimeSource.system());
+        runner = new StoreRunner("jdbc", inRealTime, maxRequests, MAX_HEARTBEATS);
+    }
+
+    SqlErrors errors() {
+        return errors;
+    }
+
+    StoreRunner runner() {
+        return runner;
+    }
+
+    /** Identifies the database. This is the first request. */
+    Database connect(Duration timeout) {
+        Database database = ask(timeout, (connection, seconds) -> Database.of(connection));
+        inMemory = database.inMemory();
+        return database;
+    }
+
+    /** Passes a request that is safe to repeat to the runner, and waits for it. */
+    <T> T ask(Duration timeout, Work<T> work) {
+        return runner.run(Kind.READ, timeout, attempt -> send(attempt, work));
+    }
+
+    /** Sends a request that is safe to repeat, from one of the runner's threads. */
+    <T> T send(Duration timeout, Work<T> work) {
+        return send(Kind.READ, timeout, work);
+    }
+
+    /** Makes an attempt. The database has rolled back a statement that lost a conflict, so a retry is safe. */
+    <T> T send(Attempt attempt, Work<T> work) {
+        attempt.notSent();
+        attempt.onAbandon(this::closeIdle); // They may be as dead as this one.
+        attempt.describeTimeout(() ->
+                new BackendUnavailableException("The database did not respond in time. " + errors.server(), null));
+        try {
+            return send(attempt.kind(), attempt.remaining(), (connection, seconds) -> {
+                try {
+                    attempt.sending();
+                } catch (BackendUnavailableException e) {
+                    // With this state, the connection stays in the pool.
+                    throw new SQLException(e.getMessage(), SqlFailure.ROLLED_BACK_STATE, e);
+                }
+                return work.run(connection, seconds);
+            });
+        } catch (BackendUnavailableException e) {
+            throw SqlErrors.isCausedBy(e, SqlFailure.CONFLICT) ? attempt.retry(e) : e;
+        }
+    }
+
+    private <T> T send(Kind kind, Duration timeout, Work<T> work) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        Purpose use = kind == Kind.READ || kind == Kind.WRITE ? Purpose.REQUEST : Purpose.SESSION;
+        return onConnection.run(
+                use, new Call<>(work, deadline), kind == Kind.WRITE || kind == Kind.HEARTBEAT, deadline);
+    }
+
+    /** Closes the unused connections, unless the database is in memory and would end with the last one. */
+    void closeIdle() {
+        if (!inMemory) {
+            connections.closeIdle();
+        }
+    }
+
+    void closeConnections() {
+        connections.close();
+    }
+
+    void close() {
+        runner.close(this::closeConnections);
+    }
+
+    private record Call<T>(Work<T> work, long deadline) implements RequestRunner.Request<T> {
+        @Override
+        public int setDeadline(Connection connection, long until) throws SQLException {
+            // The statement's timeout is rounded up to a second.
+            int millis = Connections.millisUntil(until + TimeUnit.SECONDS.toNanos(1 + CANCEL_SECONDS));
+            PortableDialect.INSTANCE.setNetworkTimeout(connection, millis);
+            return millis;
+        }
+
+        @Override
+        public T send(Connection connection, long millis) throws SQLException {
+            try {
+                return work.run(connection, PortableDialect.secondsUntil(deadline));
+            } catch (SQLException e) {
+                throw SqlFailure.of(e) == SqlFailure.OTHER && !connection.isValid(CANCEL_SECONDS)
+                        ? new SQLException(e.getMessage(), SqlFailure.BROKEN_STATE, e.getErrorCode(), e)
+                        : e;
+            }
+        }
+    }
+}
