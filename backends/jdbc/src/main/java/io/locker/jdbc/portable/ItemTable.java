@@ -19,13 +19,27 @@ import java.util.Set;
 /**
  * Creates and inspects the backend's only table. All columns are binary, so no character set changes a value, and no
  * collation changes the order of keys.
+ *
+ * @param inAttempt whether the caller is one of the runner's threads, which must not wait for another
  */
-record ItemTable(RequestThreads requests, Product product, String name, Duration timeout)
+record ItemTable(SqlRequests requests, Product product, String name, Duration timeout, boolean inAttempt)
         implements SchemaRepair.Schema {
     static final int MAX_VALUE_BYTES = 1_000_000;
 
     private static final int VERSION_BYTES = 36;
     private static final Set<Integer> BINARY = Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB);
+
+    ItemTable(SqlRequests requests, Product product, String name, Duration timeout) {
+        this(requests, product, name, timeout, false);
+    }
+
+    ItemTable withinAttempt() {
+        return new ItemTable(requests, product, name, timeout, true);
+    }
+
+    private <T> T ask(SqlRequests.Work<T> work) {
+        return inAttempt ? requests.send(timeout, work) : requests.ask(timeout, work);
+    }
 
     static String definition(Product product, String name) {
         return "create table " + name + " (item_key " + product.keyType(VersionedStore.MAX_KEY_LENGTH)
@@ -37,7 +51,7 @@ record ItemTable(RequestThreads requests, Product product, String name, Duration
     /** Returns whether the table exists. Refuses one that was created with other types. */
     boolean exists() {
         try {
-            return requests.ask(timeout, (connection, seconds) -> {
+            return ask((connection, seconds) -> {
                 try (Statement statement = connection.createStatement();
                         ResultSet none = statement.executeQuery(
                                 "select item_key, item_version, item_value from " + name + " where 1 = 0")) {
@@ -78,7 +92,7 @@ record ItemTable(RequestThreads requests, Product product, String name, Duration
     }
 
     private String tablesDigest() {
-        return requests.ask(timeout, (connection, seconds) -> {
+        return ask((connection, seconds) -> {
             try (ResultSet tables = connection
                     .getMetaData()
                     .getTables(connection.getCatalog(), connection.getSchema(), "%", new String[] {"TABLE"})) {
@@ -96,7 +110,7 @@ record ItemTable(RequestThreads requests, Product product, String name, Duration
     public void install() {
         String sql = definition(product, name);
         try {
-            boolean unused = requests.ask(timeout, (connection, seconds) -> {
+            boolean unused = ask((connection, seconds) -> {
                 try (Statement statement = connection.createStatement()) {
                     return statement.execute(sql);
                 }

@@ -32,6 +32,7 @@ final class JdbcAddress implements ConnectionOpener {
     /** With these settings, H2's driver repeats a statement whose response was lost. */
     private static final Pattern RESENDS = Pattern.compile("(?i)^h2:.*;AUTO_(RECONNECT|SERVER)=(TRUE|1)");
 
+    private final OpenRequest request;
     private final BackendUri uri;
     private final String vendor;
     private final String url;
@@ -46,6 +47,7 @@ final class JdbcAddress implements ConnectionOpener {
      * @param mayCreate whether a driver may create a missing database
      */
     JdbcAddress(OpenRequest request, boolean mayCreate) {
+        this.request = request;
         uri = request.uri();
         uri.allowOnly(Set.of(USER, PREFIX, CONNECTIONS, PasswordSource.PARAMETER));
         if (RESENDS.matcher(uri.rest()).find()) {
@@ -130,11 +132,12 @@ final class JdbcAddress implements ConnectionOpener {
     }
 
     /** Returns the threads and connections of a new client. No I/O. */
-    RequestThreads newRequests() {
-        return new RequestThreads(
+    SqlRequests newRequests() {
+        return new SqlRequests(
                 new ConnectionPool(this, PortableDialect.INSTANCE, options.connections()),
                 new SqlErrors(uri.toString(), uri.rest()),
-                options.connections());
+                options.connections(),
+                request);
     }
 
     @Override

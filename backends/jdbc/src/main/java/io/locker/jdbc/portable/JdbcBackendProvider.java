@@ -1,7 +1,6 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.NotSetUp;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
 import io.locker.jdbc.connection.SqlFailure;
@@ -42,7 +41,9 @@ public final class JdbcBackendProvider implements BackendProvider {
         try {
             return VersionedBackend.openExisting(openStore(request, Policy.NEVER_INSTALL), request);
         } catch (BackendUnavailableException e) {
-            throw SqlErrors.isCausedBy(e, SqlFailure.NO_DATABASE) ? NotSetUp.error("server=" + request.uri()) : e;
+            throw SqlErrors.isCausedBy(e, SqlFailure.NO_DATABASE)
+                    ? VersionedBackend.notSetUp("server=" + request.uri())
+                    : e;
         }
     }
 

@@ -25,7 +25,7 @@ final class JdbcExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         JdbcAddress address = new JdbcAddress(request, false);
-        RequestThreads requests = address.newRequests();
+        SqlRequests requests = address.newRequests();
         Duration timeout = request.requestTimeout();
         try {
             Database database = requests.connect(timeout);

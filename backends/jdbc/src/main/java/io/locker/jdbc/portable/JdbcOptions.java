@@ -132,7 +132,8 @@ public final class JdbcOptions {
                     System.nanoTime() + TIMEOUTS_TO_CONNECT * timeout.toNanos(),
                     () -> strategy.choose(connections, false),
                     ConnectionSource::close);
-            return SqlStore.open(new RequestThreads(source, errors, connections), table(), Policy.INSTALL, request);
+            return SqlStore.open(
+                    new SqlRequests(source, errors, connections, request), table(), Policy.INSTALL, request);
         } catch (SQLException e) {
             throw errors.notConnected(e);
         }

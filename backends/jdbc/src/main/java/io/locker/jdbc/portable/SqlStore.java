@@ -2,15 +2,15 @@ package io.locker.jdbc.portable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.locker.internal.NotSetUp;
-import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlFailure;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ServerClock;
 import io.locker.spi.TimeSource;
-import io.locker.spi.VersionedStore;
+import io.locker.versioned.AbstractVersionedStore;
+import io.locker.versioned.Attempt;
+import io.locker.versioned.VersionedBackend;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -22,26 +22,27 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** Items in the rows of one table. Each operation is one statement in autocommit mode, and each version is random. */
-final class SqlStore implements VersionedStore {
+final class SqlStore extends AbstractVersionedStore {
     /** Covers the tick of a server's system clock. */
     private static final Duration CLOCK_RESOLUTION = Duration.ofMillis(20);
 
-    private final RequestThreads requests;
+    private final SqlRequests requests;
     private final Database database;
     private final String table;
     private final SchemaRepair repair;
     private final ServerClock clock;
 
     SqlStore(ItemTable table, Database database, Policy policy, TimeSource time) {
+        super(table.requests().runner());
         requests = table.requests();
         this.database = database;
         this.table = table.name();
-        repair = new SchemaRepair(table, policy, Duration.ZERO);
+        repair = new SchemaRepair(table.withinAttempt(), policy, Duration.ZERO);
         clock = new ServerClock(time, CLOCK_RESOLUTION);
     }
 
     /** Connects, and creates the table if the policy allows it. After a failure, the connections are closed. */
-    static SqlStore open(RequestThreads requests, String name, Policy policy, OpenRequest request) {
+    static SqlStore open(SqlRequests requests, String name, Policy policy, OpenRequest request) {
         Duration timeout = request.requestTimeout();
         SqlStore store = null;
         try {
@@ -49,7 +50,7 @@ final class SqlStore implements VersionedStore {
             ItemTable table = new ItemTable(requests, database.product(), name, timeout);
             if (!table.exists()) {
                 if (!policy.installs()) {
-                    throw NotSetUp.error(requests.errors().server() + " table=" + name);
+                    throw VersionedBackend.notSetUp(requests.errors().server() + " table=" + name);
                 }
                 table.install();
             }
@@ -63,22 +64,22 @@ final class SqlStore implements VersionedStore {
     }
 
     @Override
-    public Optional<Item> get(String key, Duration timeout) {
-        return select("item_key = ?", 0, timeout, key).stream().findFirst();
+    protected Optional<Item> get(String key, Attempt attempt) {
+        return select("item_key = ?", 0, attempt, key).stream().findFirst();
     }
 
     @Override
-    public List<Item> list(String prefix, String after, int limit, Duration timeout) {
+    protected List<Item> list(String prefix, String after, int limit, Attempt attempt) {
         int last = prefix.length() - 1;
         String end = prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
         return after.compareTo(prefix) < 0
-                ? select("item_key >= ? and item_key < ? order by item_key", limit, timeout, prefix, end)
-                : select("item_key > ? and item_key < ? order by item_key", limit, timeout, after, end);
+                ? select("item_key >= ? and item_key < ? order by item_key", limit, attempt, prefix, end)
+                : select("item_key > ? and item_key < ? order by item_key", limit, attempt, after, end);
     }
 
-    private List<Item> select(String condition, int limit, Duration timeout, String... parameters) {
+    private List<Item> select(String condition, int limit, Attempt attempt, String... parameters) {
         String sql = "select item_key, item_version, item_value from " + table + " where " + condition;
-        return repair.run(() -> requests.ask(timeout, (connection, seconds) -> {
+        return repair.run(() -> requests.send(attempt, (connection, seconds) -> {
             try (PreparedStatement query = connection.prepareStatement(sql)) {
                 bind(query, seconds, parameters);
                 query.setMaxRows(limit);
@@ -100,28 +101,27 @@ final class SqlStore implements VersionedStore {
     }
 
     @Override
-    public Optional<String> put(Put put, Duration timeout) {
+    protected Optional<String> put(Put put, Attempt attempt) {
         String version = UUID.randomUUID().toString();
         String expected = put.expectedVersion();
-        Purpose use = put.key().startsWith("s") ? Purpose.SESSION : Purpose.REQUEST;
         String insert = "insert into " + table + " (item_key, item_version, item_value) values (?, ?, ?)";
         String update =
                 "update " + table + " set item_version = ?, item_value = ? where item_key = ? and item_version = ?";
         boolean written = expected == null
-                ? change(use, insert, timeout, put.key(), version, put.value())
-                : change(use, update, timeout, version, put.value(), put.key(), expected);
+                ? change(insert, attempt, put.key(), version, put.value())
+                : change(update, attempt, version, put.value(), put.key(), expected);
         return written ? Optional.of(version) : Optional.empty();
     }
 
     @Override
-    public boolean delete(String key, String expectedVersion, Duration timeout) {
+    protected boolean delete(String key, String expectedVersion, Attempt attempt) {
         String sql = "delete from " + table + " where item_key = ? and item_version = ?";
-        return change(Purpose.REQUEST, sql, timeout, key, expectedVersion);
+        return change(sql, attempt, key, expectedVersion);
     }
 
-    private boolean change(Purpose use, String sql, Duration timeout, String... parameters) {
-        return repair.run(() -> requests.run(
-                use, true, timeout, (connection, seconds) -> change(connection, seconds, sql, parameters)));
+    private boolean change(String sql, Attempt attempt, String... parameters) {
+        return repair.run(
+                () -> requests.send(attempt, (connection, seconds) -> change(connection, seconds, sql, parameters)));
     }
 
     private boolean change(Connection connection, int seconds, String sql, String... parameters) throws SQLException {
@@ -166,10 +166,9 @@ final class SqlStore implements VersionedStore {
         return database.hasClock() ? Optional.of(clock) : Optional.empty();
     }
 
-    /** Uses the connection of heartbeats, which need the time. */
     @Override
-    public void readClock(Duration timeout) {
-        boolean unused = requests.run(Purpose.SESSION, false, timeout, (connection, seconds) -> {
+    protected void readClock(Attempt attempt) {
+        boolean unused = requests.send(attempt, (connection, seconds) -> {
             long sentAt = clock.nanos();
             clock.observe(database.time(connection), sentAt);
             return true;
@@ -182,7 +181,7 @@ final class SqlStore implements VersionedStore {
     }
 
     @Override
-    public void close() {
-        requests.close();
+    protected void closeConnections() {
+        requests.closeConnections();
     }
 }

@@ -9,16 +9,14 @@ import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.jdbc.connection.ConnectionPool;
-import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.Connections;
-import io.locker.jdbc.connection.SqlErrors;
 import io.locker.spi.Capability;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.TestDataSources;
+import io.locker.versioned.StoreRunner.Kind;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -165,11 +163,10 @@ final class JdbcDataSourceTest {
         CompletableFuture<Boolean> driverReturns = new CompletableFuture<>();
         AtomicBoolean unknown = new AtomicBoolean();
         AtomicInteger sent = new AtomicInteger();
-        JdbcAddress address = new JdbcAddress(TestDatabase.request(TestDatabase.newH2Url()), true);
-        RequestThreads requests = new RequestThreads(
-                new ConnectionPool(address, PortableDialect.INSTANCE, 1), new SqlErrors("test", ""), 1);
-        RequestThreads.Work<Boolean> hanging =
-                (connection, seconds) -> sent.incrementAndGet() > 0 && driverReturns.join();
+        SqlRequests requests = new JdbcAddress(
+                        TestDatabase.request(TestDatabase.newH2Url() + "?locker.connections=1"), true)
+                .newRequests();
+        SqlRequests.Work<Boolean> hanging = (connection, seconds) -> sent.incrementAndGet() > 0 && driverReturns.join();
         try {
             requests.connect(Await.SOON);
             // A call that times out before it is sent reports that nothing has changed.
@@ -179,10 +176,10 @@ final class JdbcDataSourceTest {
             });
             assertThat(unknown).isTrue();
 
-            assertThatThrownBy(() -> requests.run(Purpose.REQUEST, true, Duration.ofMillis(50), hanging))
+            assertThatThrownBy(() -> run(requests, Kind.WRITE, Duration.ofMillis(50), hanging))
                     .isInstanceOf(BackendUnavailableException.class);
-            assertThat(requests.<String>run(Purpose.SESSION, true, Await.SOON, (connection, seconds) -> "beat"))
-                    .isEqualTo("beat");
+            assertThat(run(requests, Kind.HEARTBEAT, Await.SOON, (connection, seconds) -> true))
+                    .isTrue();
             assertThat(sent).hasValue(1);
         } finally {
             driverReturns.complete(true);
@@ -190,9 +187,13 @@ final class JdbcDataSourceTest {
         }
     }
 
-    private static boolean isUnknown(RequestThreads requests, RequestThreads.Work<Boolean> work) {
+    private static boolean run(SqlRequests requests, Kind kind, Duration timeout, SqlRequests.Work<Boolean> work) {
+        return requests.runner().run(kind, timeout, attempt -> requests.send(attempt, work));
+    }
+
+    private static boolean isUnknown(SqlRequests requests, SqlRequests.Work<Boolean> work) {
         try {
-            return !requests.run(Purpose.REQUEST, true, Duration.ofMillis(200), work);
+            return !run(requests, Kind.WRITE, Duration.ofMillis(200), work);
         } catch (OutcomeUnknownException e) {
             return true;
         } catch (BackendUnavailableException e) {
