@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 
 /** The published outage contract on an H2 server. */
 @Tag("ci")
-@Tag("one-java")
 final class H2VersionedOutageTest extends VersionedOutageContract {
     private final TestServer server = TestServers.shared(new H2LaunchConfig());
 
