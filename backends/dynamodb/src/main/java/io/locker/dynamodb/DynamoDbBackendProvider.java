@@ -11,8 +11,8 @@ import java.util.Set;
  * The provider of backends that keep locks in Amazon DynamoDB.
  *
  * <p>{@code dynamodb://table/namespace?region=eu-west-1} names an existing table, and the namespace of the locks in it
- * ({@code locker} by default). The credentials are the AWS SDK's default ones, unless the address begins with
- * {@code dynamodb://keyId:secretKey@}.
+ * ({@code locker} by default). The credentials come from the first configured source of the AWS SDK, unless the address
+ * begins with {@code dynamodb://keyId:secretKey@}.
  *
  * <p>Further parameters: {@code endpoint}, the URL of another server than the region's; {@code ca}, a PEM file of the
  * certificates to trust; {@code passwordFile}, a file with the secret key.

@@ -2,11 +2,6 @@ package io.locker.dynamodb;
 
 import io.locker.internal.Credentials;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentials;
-import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
@@ -16,7 +11,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClientBuilder;
  * A client of the SDK, with the actions that only its owner may take.
  *
  * @param client the client
- * @param forgetSecret makes the next request read the secret key again
+ * @param forgetSecret makes the next request read the credentials again
  * @param suspend closes the client's connections
  * @param close closes the client
  */
@@ -31,31 +26,23 @@ record DynamoDbConnection(DynamoDbClient client, Runnable forgetSecret, Runnable
     static DynamoDbConnection create(DynamoDbAddress address) {
         SuspendableHttpClient http =
                 new SuspendableHttpClient(() -> address.tls().load().context());
-        AtomicReference<@Nullable AwsCredentials> cached = new AtomicReference<>();
         Credentials key = address.accessKey();
+        DynamoDbIdentity identity = key == null
+                ? DynamoDbIdentity.ofEnvironment()
+                : DynamoDbIdentity.ofKey(key.user(), () -> Objects.requireNonNull(key.password()));
         DynamoDbClientBuilder builder = DynamoDbClient.builder()
                 .httpClient(http)
                 .region(Region.of(address.region()))
                 // The mode "auto", which the environment could select, asks the instance's metadata service.
                 .defaultsMode(DefaultsMode.STANDARD)
-                .credentialsProvider(
-                        key == null ? DefaultCredentialsProvider.builder().build() : () -> resolve(key, cached));
+                .credentialsProvider(identity);
         if (address.endpoint() != null) {
             builder.endpointOverride(address.endpoint());
         }
         DynamoDbClient client = builder.build();
-        return new DynamoDbConnection(client, () -> cached.set(null), http::suspend, () -> {
+        return new DynamoDbConnection(client, identity::close, http::suspend, () -> {
             http.close();
             client.close();
         });
-    }
-
-    private static AwsCredentials resolve(Credentials key, AtomicReference<@Nullable AwsCredentials> cached) {
-        AwsCredentials credentials = cached.get();
-        if (credentials == null) {
-            credentials = AwsBasicCredentials.create(key.user(), Objects.requireNonNull(key.password()));
-            cached.set(credentials);
-        }
-        return credentials;
     }
 }

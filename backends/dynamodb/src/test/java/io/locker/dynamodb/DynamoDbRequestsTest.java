@@ -241,15 +241,16 @@ final class DynamoDbRequestsTest {
                 .hasMessageContaining("IAM policy");
     }
 
-    @Test
-    void refusedCredentialsBackOffAndAreReadAgain() {
+    @ParameterizedTest
+    @ValueSource(strings = {"InvalidSignatureException", "ExpiredTokenException"})
+    void refusedCredentialsBackOffAndAreReadAgain(String code) {
         AtomicInteger reads = new AtomicInteger();
         BackendUri address = BackendUri.parse(server.address().replace(":dummy@", "@"));
         VersionedStore store = closeLater(DynamoDbStore.open(
                 new OpenRequest(address, SOON, TimeSource.system(), () -> "dummy" + reads.incrementAndGet())));
         assertThat(store.get("la", SOON)).isEmpty();
         assertThat(reads).hasValue(1);
-        server.always(error(400, "InvalidSignatureException"));
+        server.always(error(400, code));
 
         for (int i = 0; i < 200; i++) {
             assertThatThrownBy(() -> store.put(PUT, SOON))

@@ -33,7 +33,7 @@ final class ScriptedServer implements AutoCloseable {
     private final List<Request> requests = new CopyOnWriteArrayList<>();
     private volatile HttpHandler otherwise = table("");
 
-    record Request(String operation, String body) {}
+    record Request(String operation, String body, String authorization) {}
 
     ScriptedServer() {
         this(null);
@@ -50,12 +50,13 @@ final class ScriptedServer implements AutoCloseable {
             secure.setHttpsConfigurator(new HttpsConfigurator(tls));
         }
         server.createContext("/", exchange -> {
-            String target = exchange.getRequestHeaders().getFirst("X-Amz-Target");
+            String target = Objects.toString(exchange.getRequestHeaders().getFirst("X-Amz-Target"), "");
             // Chosen first, because a test may change the script once it sees the request.
             HttpHandler response = Objects.requireNonNullElse(script.poll(), otherwise);
             requests.add(new Request(
                     target.substring(target.indexOf('.') + 1),
-                    new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
+                    new String(exchange.getRequestBody().readAllBytes(), UTF_8),
+                    Objects.toString(exchange.getRequestHeaders().getFirst("Authorization"), "")));
             response.handle(exchange);
         });
         server.start();

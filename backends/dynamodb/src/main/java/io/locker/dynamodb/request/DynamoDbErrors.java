@@ -8,16 +8,22 @@ import io.locker.dynamodb.request.DynamoDbRequests.Kind;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.nio.file.FileSystemException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.AbortedException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.core.exception.SdkServiceException;
 
 /** Decides what a failure of the SDK means: whether anything may have changed, and whether the failure may pass. */
-final class DynamoDbErrors {
+public final class DynamoDbErrors {
+    private static final String EXPIRED = "ExpiredTokenException";
     private static final Set<String> REFUSED_LOGINS = Set.of(
+            EXPIRED,
             "UnrecognizedClientException",
             "InvalidSignatureException",
             "IncompleteSignatureException",
@@ -104,9 +110,36 @@ final class DynamoDbErrors {
                 : Objects.toString(response.awsErrorDetails().errorCode(), "");
     }
 
+    /** Translates the failure of a source of credentials; {@code mayRecover} decides unless the cause is known. */
+    public static LockException noCredentials(RuntimeException failure, String source, boolean mayRecover) {
+        String message = "The AWS SDK got no credentials; set up or repair their source, or log in again. source="
+                + source + " detail=" + failure.getMessage();
+        // A status of 0 stands for a fault that the SDK has found itself, such as an expired SSO token.
+        if (hasCause(
+                failure,
+                cause -> cause instanceof AwsServiceException response
+                        && response.statusCode() < 500
+                        && !response.isThrottlingException()
+                        && !code(response).equals("IDPCommunicationError"))) {
+            return BackendUnavailableException.lasting(message, new NotPermittedException(message, failure));
+        }
+        boolean outage = hasCause(
+                failure,
+                cause -> cause instanceof SdkServiceException
+                        || cause instanceof AbortedException
+                        || (cause instanceof IOException && !(cause instanceof FileSystemException)));
+        return mayRecover || outage
+                ? new BackendUnavailableException(message, failure)
+                : BackendUnavailableException.lasting(message, failure);
+    }
+
     private static boolean couldNotConnect(Throwable failure) {
+        return hasCause(failure, cause -> cause instanceof ConnectException || cause instanceof UnknownHostException);
+    }
+
+    private static boolean hasCause(Throwable failure, Predicate<Throwable> test) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(MAX_CAUSES)
-                .anyMatch(cause -> cause instanceof ConnectException || cause instanceof UnknownHostException);
+                .anyMatch(test);
     }
 }
