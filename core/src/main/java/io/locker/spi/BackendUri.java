@@ -18,6 +18,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The address of a backend: a scheme, what follows it, and parameters.
@@ -87,6 +89,9 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
             int equals = pair.indexOf('=');
             String key = equals < 0 ? pair : pair.substring(0, equals);
             String value = equals < 0 ? "" : pair.substring(equals + 1);
+            if (scheme.matches("mongodb(\\+srv)?") && isRedundantForMongo(pair, parameters.get(key))) {
+                continue;
+            }
             if (key.isEmpty() || parameters.put(decode(key), decode(value)) != null) {
                 boolean hidden = query.contains("@") || AddressRedactor.mayBeSecret(decode(key), parameters);
                 throw new IllegalArgumentException(
@@ -96,6 +101,12 @@ public record BackendUri(String scheme, String rest, Map<String, String> paramet
             }
         }
         return parameters;
+    }
+
+    /** MongoDB's connection strings may have empty and repeated options. A list of tags has one option for each. */
+    private static boolean isRedundantForMongo(String pair, @Nullable String earlier) {
+        return pair.isEmpty()
+                || (earlier != null && pair.matches("(?i:readPreferenceTags)=.*|\\w+=" + Pattern.quote(earlier)));
     }
 
     /**

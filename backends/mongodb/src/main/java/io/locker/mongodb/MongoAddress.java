@@ -6,6 +6,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 
 import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoCompressor;
 import com.mongodb.MongoNamespace;
 import io.locker.internal.Authority;
 import io.locker.internal.Credentials;
@@ -16,13 +17,10 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.net.URLEncoder;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -44,29 +42,13 @@ record MongoAddress(
 
     private static final int PORT = 27_017;
     private static final String EXAMPLE = "mongodb://one:27017,two:27017/database";
-    private static final Set<String> OWN = Set.of("collection", PasswordSource.PARAMETER, "ca", "cert", "key");
 
-    /** The parameters that say how to reach the servers and log in, which the driver interprets. */
-    private static final Set<String> FORWARDED = names("""
-            appName authMechanism authMechanismProperties authSource compressors directConnection heartbeatFrequencyMS
-            loadBalanced proxyHost proxyPort replicaSet srvMaxHosts srvServiceName ssl tls tlsAllowInvalidHostnames""");
-
-    /** The parameters that an application's connection string may have, but whose settings Locker chooses itself. */
-    private static final Set<String> IGNORED = names("""
-            connectTimeoutMS journal maxConnecting maxIdleTimeMS maxPoolSize maxStalenessSeconds minPoolSize
-            readConcernLevel readPreference readPreferenceTags retryReads retryWrites serverSelectionTimeoutMS
-            socketTimeoutMS timeoutMS uuidRepresentation w waitQueueTimeoutMS wtimeoutMS""");
-
-    private static final Set<String> KNOWN =
-            Stream.of(OWN, FORWARDED, IGNORED).flatMap(Set::stream).collect(Collectors.toSet());
-
-    private static Set<String> names(String text) {
-        return Set.of(text.split("\\s", -1));
-    }
+    /** A class of each library that the driver needs for a compressor, but does not bring. */
+    private static final Map<String, String> COMPRESSORS =
+            Map.of("snappy", "org/xerial/snappy/Snappy.class", "zstd", "com/github/luben/zstd/Zstd.class");
 
     static MongoAddress of(OpenRequest request) {
-        BackendUri uri = withUsualSpelling(request.uri());
-        uri.allowOnly(KNOWN);
+        BackendUri uri = MongoParameters.normalize(request.uri());
         PasswordSource password =
                 PasswordSource.of(new OpenRequest(uri, request.requestTimeout(), request.time(), request.password()));
         Authority authority = Authority.of(uri, EXAMPLE);
@@ -75,22 +57,19 @@ record MongoAddress(
                         ? authority.credentials()
                         : authority.userAndPassword(password))
                 .orElse(Credentials.NONE);
+        if (authority.rawHosts().matches("(?i).*\\.docdb(-elastic)?\\.amazonaws\\.com\\b.*")) {
+            throw new IllegalArgumentException(
+                    "Amazon DocumentDB is not supported, because it lacks linearizable reads; use dynamodb:. address="
+                            + uri);
+        }
+        // The paths admin and $external name only the database of the user.
         MongoNamespace namespace = namespace(
-                authority.pathName().isEmpty() ? DEFAULT_NAME : authority.pathName(),
+                authority.pathName().matches("(admin|\\$external)?") ? DEFAULT_NAME : authority.pathName(),
                 uri.parameters().getOrDefault("collection", DEFAULT_NAME));
         MongoAddress address =
                 new MongoAddress(uri, namespace, login, usesTls(uri) ? TlsOptions.of(uri, true, "") : null);
         address.validate();
         return address;
-    }
-
-    /** MongoDB ignores the case of a parameter's name. */
-    private static BackendUri withUsualSpelling(BackendUri uri) {
-        Map<String, String> parameters = new LinkedHashMap<>();
-        uri.parameters()
-                .forEach((name, value) -> parameters.put(
-                        KNOWN.stream().filter(name::equalsIgnoreCase).findAny().orElse(name), value));
-        return new BackendUri(uri.scheme(), uri.rest(), parameters);
     }
 
     private static boolean usesTls(BackendUri uri) {
@@ -145,6 +124,9 @@ record MongoAddress(
         return MongoClientSettings.builder()
                 .applyConnectionString(address)
                 .applicationName(Objects.requireNonNullElse(address.getApplicationName(), DEFAULT_NAME))
+                .compressorList(address.getCompressorList().stream()
+                        .filter(MongoAddress::isInstalled)
+                        .toList())
                 .timeout(millis, MILLISECONDS)
                 .applyToSocketSettings(socket -> socket.connectTimeout(millis, MILLISECONDS))
                 .applyToConnectionPoolSettings(pool -> pool.maxSize(MongoConnection.THREADS + MongoChangeFeed.STREAMS)
@@ -157,12 +139,17 @@ record MongoAddress(
                 .build();
     }
 
+    private static boolean isInstalled(MongoCompressor compressor) {
+        String library = COMPRESSORS.get(compressor.getName());
+        return library == null || MongoCompressor.class.getClassLoader().getResource(library) != null;
+    }
+
     private String connectionString(@Nullable String password) {
         Authority authority = Authority.of(uri, EXAMPLE);
         String hosts = authority.hosts(PORT).stream().map(HostPort::toString).collect(Collectors.joining(","));
         String user = encode(login.user()) + (password == null ? "" : ":" + encode(password));
         String query = uri.parameters().entrySet().stream()
-                .filter(parameter -> FORWARDED.contains(parameter.getKey()))
+                .filter(parameter -> MongoParameters.isForDriver(parameter.getKey()))
                 .map(parameter -> parameter.getKey() + "=" + encode(parameter.getValue()))
                 .collect(Collectors.joining("&"));
         return uri.scheme() + "://" + (user.isEmpty() ? "" : user + "@") + (isSrv(uri) ? authority.rawHosts() : hosts)

@@ -3,10 +3,16 @@ package io.locker.mongodb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
+import com.mongodb.MongoCompressor;
+import io.locker.spi.BackendUri;
+import java.lang.reflect.Field;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class MongoAddressTest {
     private static MongoAddress parse(String address) {
@@ -61,7 +67,10 @@ final class MongoAddressTest {
             mongodb://ann:secret@127.0.0.1:0                            | valid hosts
             mongodb://ann@127.0.0.1                                     | user:password
             mongodb://ann:secret@127.0.0.1/local                        | other than admin
-            mongodb://ann:secret@127.0.0.1/admin                        | authSource
+            mongodb://ann:secret@a.eu-west-1.docdb.amazonaws.com:27017  | DocumentDB is not supported
+            mongodb://127.0.0.1/?tlsCertificateKeyFilePassword=secret   | no encrypted key
+            mongodb://127.0.0.1/?collection=a&collection=b              | repeated
+            mongodb://127.0.0.1/?proxyPassword=secret                   | proxyHost
             mongodb://127.0.0.1/shop.locks                              | valid name
             mongodb://127.0.0.1/?collection=system.locks                | collection=system.locks
             mongodb://127.0.0.1/?replicaSett=locks                      | parameter=replicaSett
@@ -78,5 +87,60 @@ final class MongoAddressTest {
                 .hasMessageContaining(explanation)
                 .hasMessageNotContaining("secret")
                 .hasNoCause();
+    }
+
+    @Test
+    void everyOptionOfTheDriverIsKnown() throws ReflectiveOperationException {
+        Field options = ConnectionString.class.getDeclaredField("ALL_KEYS");
+        options.setAccessible(true);
+
+        assertThat((Set<?>) options.get(null))
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(
+                                MongoParameters.normalize(BackendUri.parse("mongodb://127.0.0.1/?" + name + "=1"))
+                                        .parameters())
+                        .hasSize(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "compressors=zlib&zlibCompressionLevel=6",
+                "localThresholdMS=7&serverMonitoringMode=poll",
+                "tls=true&tlsInsecure=true&tls=true&",
+                "w=majority;replicaSet=locks;authSource=users",
+                "proxyHost=127.0.0.1&proxyUsername=ann&proxyPassword=a%26b",
+                "readPreference=nearest&readPreferenceTags=dc:a&readPreferenceTags="
+            })
+    void anOptionMeansWhatItMeansToTheDriver(String options) {
+        String address = "mongodb://ann:secret@127.0.0.1/shop?" + options;
+        MongoClientSettings expected = MongoClientSettings.builder()
+                .applyConnectionString(new ConnectionString(address))
+                .build();
+
+        assertThat(settings(address))
+                .returns(expected.getCredential(), MongoClientSettings::getCredential)
+                .returns(expected.getClusterSettings(), MongoClientSettings::getClusterSettings)
+                .returns(expected.getServerSettings(), MongoClientSettings::getServerSettings)
+                .returns(expected.getSslSettings(), MongoClientSettings::getSslSettings)
+                .returns(expected.getCompressorList(), MongoClientSettings::getCompressorList)
+                .returns(
+                        expected.getSocketSettings().getProxySettings(),
+                        all -> all.getSocketSettings().getProxySettings());
+    }
+
+    @Test
+    void aCompressorWithoutItsLibraryIsLeftOut() {
+        assertThat(settings("mongodb://127.0.0.1/?compressors=snappy,zstd,zlib").getCompressorList())
+                .containsExactly(MongoCompressor.createZlibCompressor());
+    }
+
+    @Test
+    void thePathAdminNamesOnlyTheDatabaseOfTheUser() {
+        String address = "mongodb://ann:secret@127.0.0.1/admin";
+
+        assertThat(parse(address).namespace()).hasToString("locker.locker");
+        assertThat(settings(address).getCredential())
+                .matches(login -> login.getSource().equals("admin"));
     }
 }

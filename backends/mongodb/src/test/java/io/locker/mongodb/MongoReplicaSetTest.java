@@ -73,6 +73,7 @@ final class MongoReplicaSetTest {
 
             // No write is pending, so only the read's own proof of a majority can make it fail.
             assertThatThrownBy(() -> store.get("labsent", brief)).isInstanceOf(BackendUnavailableException.class);
+            assertThatThrownBy(() -> store.list("l", "", 9, brief)).isInstanceOf(BackendUnavailableException.class);
             assertThatThrownBy(() -> store.put(new Put("l1", version, "second", Set.of()), brief))
                     .isInstanceOf(LockException.class);
             assertThatThrownBy(() -> store.get("l1", brief)).isInstanceOf(BackendUnavailableException.class);

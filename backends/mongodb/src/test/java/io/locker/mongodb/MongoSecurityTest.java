@@ -84,6 +84,18 @@ final class MongoSecurityTest {
         assertThat(examination.checks(Status.NOT_CHECKED)).contains(Check.DURABILITY);
     }
 
+    @Test
+    void theStandardOptionsNameTheFilesForTls(@TempDir Path folder) throws Exception {
+        Path both = Files.writeString(
+                folder.resolve("client.pem"),
+                Files.readString(certificate.certificate()) + Files.readString(certificate.key()));
+        String address = login("standard", MongoSecuredServer.PRIVILEGES) + "?tls=true&tlsCAFile="
+                + certificate.certificate() + "&tlsCertificateKeyFile=" + both;
+
+        MongoTestStore.takeTurns(address);
+        assertRefused(address + ".missing", "A TLS file cannot be read");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"find", "insert", "update", "remove", "listIndexes"})
     void aMissingPrivilegeIsReportedOnOpening(String privilege) {
