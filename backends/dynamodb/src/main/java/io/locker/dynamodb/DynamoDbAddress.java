@@ -1,14 +1,12 @@
 package io.locker.dynamodb;
 
-import io.locker.internal.Authority;
-import io.locker.internal.CertificateExaminer;
-import io.locker.internal.Credentials;
-import io.locker.internal.PasswordSource;
-import io.locker.internal.TlsOptions;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Checkup;
 import io.locker.spi.HostPort;
+import io.locker.versioned.StoreAddress;
+import io.locker.versioned.StorePassword;
+import io.locker.versioned.StoreTls;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
@@ -20,15 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param options the table and the namespace
  * @param region the region of the table
  * @param endpoint the URL of the server; null for the region's own
- * @param accessKey the id and the secret of an access key; null for the SDK's default credentials
+ * @param login the id and the secret of an access key, or neither
  * @param tls the certificates to trust
  */
 record DynamoDbAddress(
-        DynamoDbOptions options,
-        String region,
-        @Nullable URI endpoint,
-        @Nullable Credentials accessKey,
-        TlsOptions tls) {
+        DynamoDbOptions options, String region, @Nullable URI endpoint, StoreAddress login, StoreTls tls) {
     private static final int HTTPS_PORT = 443;
     private static final String EXAMPLE = "dynamodb://locks?region=eu-west-1";
 
@@ -37,10 +31,11 @@ record DynamoDbAddress(
         if (!uri.rest().startsWith("//")) {
             throw new IllegalArgumentException("The address must name a table, as in " + EXAMPLE + ". address=" + uri);
         }
-        uri.allowOnly(Set.of("region", "endpoint", "ca", PasswordSource.PARAMETER));
-        Authority authority = Authority.of(uri, EXAMPLE);
+        uri.allowOnly(Set.of("region", "endpoint", "ca", StorePassword.PARAMETER));
+        StoreAddress authority = StoreAddress.of(request, EXAMPLE);
+        authority.requireUserAndPasswordOrNeither();
         DynamoDbOptions options = DynamoDbOptions.of(authority.rawHosts());
-        String namespace = authority.pathName().replaceFirst("/$", "");
+        String namespace = authority.path().replaceFirst("/$", "");
         // A region from the environment could lead two clients with one address to different tables.
         String region = uri.parameters().getOrDefault("region", "");
         if (!region.matches("[a-z][a-z0-9-]{0,61}[a-z0-9]")) {
@@ -55,8 +50,8 @@ record DynamoDbAddress(
                 namespace.isEmpty() ? options : options.withNamespace(namespace),
                 region,
                 endpoint,
-                authority.userAndPassword(PasswordSource.of(request)).orElse(null),
-                new TlsOptions(uri.file("ca").orElse(null), null, null));
+                authority,
+                StoreTls.of(request));
     }
 
     /** Examines the certificates of an endpoint, because Amazon renews those of a region itself. */
@@ -64,8 +59,7 @@ record DynamoDbAddress(
         if (endpoint != null && endpoint.getScheme().equals("https")) {
             List<HostPort> server = HostPort.parse(endpoint.getRawAuthority(), HTTPS_PORT).stream()
                     .toList();
-            new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                    .examine(server, CertificateExaminer.Preamble.NONE);
+            StoreTls.examine(request, server, checkup);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.locker.dynamodb;
 
-import io.locker.internal.Credentials;
 import java.util.Objects;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.regions.Region;
@@ -24,12 +23,11 @@ record DynamoDbConnection(DynamoDbClient client, Runnable forgetSecret, Runnable
 
     /** Builds a client for an address, without using the network. */
     static DynamoDbConnection create(DynamoDbAddress address) {
-        SuspendableHttpClient http =
-                new SuspendableHttpClient(() -> address.tls().load().context());
-        Credentials key = address.accessKey();
-        DynamoDbIdentity identity = key == null
-                ? DynamoDbIdentity.ofEnvironment()
-                : DynamoDbIdentity.ofKey(key.user(), () -> Objects.requireNonNull(key.password()));
+        SuspendableHttpClient http = new SuspendableHttpClient(address.tls()::context);
+        DynamoDbIdentity identity = address.login()
+                .password()
+                .map(secret -> DynamoDbIdentity.ofKey(address.login().user(), secret::read))
+                .orElseGet(DynamoDbIdentity::ofEnvironment);
         DynamoDbClientBuilder builder = DynamoDbClient.builder()
                 .httpClient(http)
                 .region(Region.of(address.region()))

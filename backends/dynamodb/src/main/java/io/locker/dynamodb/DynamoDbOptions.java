@@ -3,9 +3,7 @@ package io.locker.dynamodb;
 import io.locker.api.BackendUnavailableException;
 import io.locker.dynamodb.request.DynamoDbRequests;
 import io.locker.spi.BackendProvider.OpenRequest;
-import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
-import io.locker.spi.TimeSource;
 import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
 import java.util.Objects;
@@ -89,9 +87,7 @@ public final class DynamoDbOptions {
      *     is safe
      */
     public StoreBackend open(DynamoDbClient client, Duration requestTimeout) {
-        DynamoDbRequests.checkTimeout(requestTimeout);
-        OpenRequest request = new OpenRequest(
-                BackendUri.parse("dynamodb://" + table + "/" + namespace), requestTimeout, TimeSource.system());
+        OpenRequest request = DynamoDbRequests.settings("dynamodb://" + table + "/" + namespace, requestTimeout);
         return VersionedBackend.open(new DynamoDbStore(DynamoDbConnection.borrow(client), this, request), request);
     }
 

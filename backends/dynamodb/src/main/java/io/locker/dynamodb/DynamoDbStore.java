@@ -5,11 +5,10 @@ import static software.amazon.awssdk.services.dynamodb.model.AttributeValue.from
 import io.locker.api.BackendUnavailableException;
 import io.locker.dynamodb.request.DynamoDbRequests;
 import io.locker.dynamodb.request.DynamoDbRequests.Call;
-import io.locker.dynamodb.request.DynamoDbRequests.Kind;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ServerClock;
-import io.locker.spi.VersionedStore;
-import java.time.Duration;
+import io.locker.versioned.AbstractVersionedStore;
+import io.locker.versioned.Attempt;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +27,7 @@ import software.amazon.awssdk.services.dynamodb.model.QueryResponse;
  * Versioned items in a table. DynamoDB orders items only within a partition key, so all keys of one namespace and kind
  * share one. A version is a random text that each write replaces.
  */
-final class DynamoDbStore implements VersionedStore {
+final class DynamoDbStore extends AbstractVersionedStore {
     /** An item has at most 409,600 bytes, with its keys and the names of its attributes. */
     private static final int MAX_VALUE_BYTES = 400_000;
 
@@ -43,14 +42,20 @@ final class DynamoDbStore implements VersionedStore {
 
     /** Checks the table, and writes nothing. The store owns the connection, and closes it if the check fails. */
     DynamoDbStore(DynamoDbConnection connection, DynamoDbOptions options, OpenRequest request) {
+        this(connection, options, request, new DynamoDbRequests(request, connection.forgetSecret()));
+    }
+
+    private DynamoDbStore(
+            DynamoDbConnection connection, DynamoDbOptions options, OpenRequest request, DynamoDbRequests requests) {
+        super(requests.runner());
+        this.requests = requests;
         this.connection = connection;
         client = connection.client();
-        requests = new DynamoDbRequests(request.time(), connection.forgetSecret());
         table = options.table();
         namespace = options.namespace();
         try {
             description = DynamoDbTable.describe(client, requests, table, request.requestTimeout());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             close();
             throw e;
         }
@@ -68,11 +73,10 @@ final class DynamoDbStore implements VersionedStore {
     }
 
     @Override
-    public Optional<Item> get(String key, Duration timeout) {
+    protected Optional<Item> get(String key, Attempt attempt) {
         GetItemResponse response = requests.send(
-                Kind.READ,
+                attempt,
                 table,
-                requests.deadline(timeout),
                 settings -> client.getItem(get -> get.tableName(table)
                         .key(primaryKey(key))
                         .consistentRead(true)
@@ -81,7 +85,7 @@ final class DynamoDbStore implements VersionedStore {
     }
 
     @Override
-    public Optional<String> put(Put put, Duration timeout) {
+    protected Optional<String> put(Put put, Attempt attempt) {
         String version = UUID.randomUUID().toString();
         Map<String, AttributeValue> item = new HashMap<>(primaryKey(put.key()));
         item.put("content", fromS(put.value()));
@@ -95,18 +99,16 @@ final class DynamoDbStore implements VersionedStore {
                     .expressionAttributeValues(Map.of(":version", fromS(put.expectedVersion())));
         }
         boolean written = write(
-                put.key(),
-                timeout,
+                attempt,
                 settings ->
                         client.putItem(request.overrideConfiguration(settings).build()));
         return written ? Optional.of(version) : Optional.empty();
     }
 
     @Override
-    public boolean delete(String key, String expectedVersion, Duration timeout) {
+    protected boolean delete(String key, String expectedVersion, Attempt attempt) {
         return write(
-                key,
-                timeout,
+                attempt,
                 settings -> client.deleteItem(delete -> delete.tableName(table)
                         .key(primaryKey(key))
                         .conditionExpression(HAS_VERSION)
@@ -114,10 +116,9 @@ final class DynamoDbStore implements VersionedStore {
                         .overrideConfiguration(settings)));
     }
 
-    private boolean write(String key, Duration timeout, Call<Object> call) {
+    private boolean write(Attempt attempt, Call<Object> call) {
         try {
-            Object unused = requests.send(
-                    key.startsWith("s") ? Kind.HEARTBEAT : Kind.WRITE, table, requests.deadline(timeout), call);
+            Object unused = requests.send(attempt, table, call);
             return true;
         } catch (ConditionalCheckFailedException e) {
             return false;
@@ -125,34 +126,31 @@ final class DynamoDbStore implements VersionedStore {
     }
 
     @Override
-    public List<Item> list(String prefix, String after, int limit, Duration timeout) {
+    protected List<Item> list(String prefix, String after, int limit, Attempt attempt) {
         // No character of a key precedes '0' or follows '{'.
         String first = after.compareTo(prefix) < 0 ? prefix : after + "0";
         String last = prefix + "{";
-        List<Item> items = new ArrayList<>();
         if (first.compareTo(last) > 0) {
-            return items;
+            return List.of();
         }
-        long deadline = requests.deadline(timeout);
         QueryRequest.Builder query = QueryRequest.builder()
                 .tableName(table)
                 .consistentRead(true)
                 .keyConditionExpression("pk = :pk AND sk BETWEEN :first AND :last")
                 .expressionAttributeValues(
                         Map.of(":pk", partition(prefix), ":first", fromS(first), ":last", fromS(last)));
-        QueryResponse page;
-        do { // a response ends after 1 MB
-            query.limit(limit - items.size());
-            page = requests.send(
-                    Kind.READ,
-                    table,
-                    deadline,
-                    settings ->
-                            client.query(query.overrideConfiguration(settings).build()));
-            page.items().forEach(attributes -> items.add(item(attributes)));
-            query.exclusiveStartKey(page.lastEvaluatedKey());
-        } while (items.size() < limit && !page.lastEvaluatedKey().isEmpty());
-        return items;
+        List<Item> items = new ArrayList<>();
+        return requests.send(attempt, table, settings -> {
+            QueryResponse page;
+            do { // a response ends after 1 MB
+                page = client.query(query.limit(limit - items.size())
+                        .overrideConfiguration(settings)
+                        .build());
+                page.items().forEach(attributes -> items.add(item(attributes)));
+                query.exclusiveStartKey(page.lastEvaluatedKey());
+            } while (items.size() < limit && !page.lastEvaluatedKey().isEmpty());
+            return items;
+        });
     }
 
     private AttributeValue partition(String key) {
@@ -199,8 +197,7 @@ final class DynamoDbStore implements VersionedStore {
     }
 
     @Override
-    public void close() {
-        requests.close();
+    protected void closeConnections() {
         connection.close().run();
     }
 }

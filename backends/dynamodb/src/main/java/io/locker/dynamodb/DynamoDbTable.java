@@ -3,10 +3,10 @@ package io.locker.dynamodb;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.dynamodb.request.DynamoDbRequests;
-import io.locker.dynamodb.request.DynamoDbRequests.Kind;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.versioned.StoreRunner.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -31,10 +31,10 @@ record DynamoDbTable(TableDescription description) {
     /** Reads the settings of a table, and refuses one that is missing or unsuitable. */
     static DynamoDbTable describe(DynamoDbClient client, DynamoDbRequests requests, String table, Duration timeout) {
         try {
-            TableDescription description = requests.send(
+            TableDescription description = requests.run(
                             Kind.READ,
                             table,
-                            requests.deadline(timeout),
+                            timeout,
                             settings -> client.describeTable(
                                     describe -> describe.tableName(table).overrideConfiguration(settings)))
                     .table();
@@ -61,10 +61,10 @@ record DynamoDbTable(TableDescription description) {
     private static boolean isLegacyGlobalTable(
             DynamoDbClient client, DynamoDbRequests requests, String table, Duration timeout) {
         try {
-            Object unused = requests.send(
+            Object unused = requests.run(
                     Kind.READ,
                     table,
-                    requests.deadline(timeout),
+                    timeout,
                     settings -> client.describeGlobalTable(
                             describe -> describe.globalTableName(table).overrideConfiguration(settings)));
             return true;

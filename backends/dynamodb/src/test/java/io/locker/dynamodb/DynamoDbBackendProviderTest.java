@@ -79,7 +79,7 @@ final class DynamoDbBackendProviderTest {
         DynamoDbAddress address = DynamoDbAddress.of(request("dynamodb://id:a/b+c@Locks/?region=r1", SOON));
 
         assertThat(address.options()).hasToString("table=Locks namespace=locker");
-        assertThat(address.accessKey()).matches(key -> "a/b+c".equals(key.password()));
+        assertThat(address.login().password().orElseThrow().read()).isEqualTo("a/b+c");
         assertThat(address.toString()).doesNotContain("b+c");
     }
 

@@ -155,4 +155,19 @@ final class DynamoDbIdentityTest {
 
         assertThat(signers("DescribeTable")).containsExactly("CONTAINER");
     }
+
+    @Test
+    void anExpiredSessionIsRenewedWithTheCurrentTokenAndFailsNoCall() throws IOException {
+        useWebIdentity();
+        sts.next(role("OLD"), role("NEW"));
+        try (VersionedStore store = open()) {
+            Files.writeString(folder.resolve("token"), "second");
+            server.next(ScriptedServer.error(400, "ExpiredTokenException"));
+
+            assertThat(store.delete("la", "1", SOON)).isTrue();
+        }
+
+        assertThat(signers("DeleteItem")).containsExactly("OLD", "NEW");
+        assertThat(sts.requests("").get(1).body()).contains("WebIdentityToken=second");
+    }
 }

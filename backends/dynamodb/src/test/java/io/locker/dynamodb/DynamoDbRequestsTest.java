@@ -272,4 +272,16 @@ final class DynamoDbRequestsTest {
         });
         assertThat(reads).hasValueGreaterThan(1);
     }
+
+    @Test
+    void aRequestIsNotRepeatedSoonerThanTheServerAsks() {
+        VersionedStore store = open();
+        server.next(exchange -> {
+            exchange.getResponseHeaders().add("Retry-After", "30");
+            error(429, "ThrottlingException").handle(exchange);
+        });
+
+        assertThatThrownBy(() -> store.put(PUT, SOON)).isInstanceOf(BackendUnavailableException.class);
+        assertThat(server.requests("PutItem")).hasSize(1);
+    }
 }

@@ -6,10 +6,10 @@ import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.dynamodb.request.DynamoDbRequests;
-import io.locker.dynamodb.request.DynamoDbRequests.Kind;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.spi.TimeSource;
+import io.locker.versioned.StoreRunner.Kind;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,11 +47,12 @@ public final class DynamoDbGuard {
 
     private final DynamoDbClient client;
     private final Duration timeout;
-    private final DynamoDbRequests requests = new DynamoDbRequests(TimeSource.system(), () -> {});
+    private final DynamoDbRequests requests;
 
     private DynamoDbGuard(DynamoDbClient client, Duration timeout) {
         this.client = client;
         this.timeout = timeout;
+        requests = new DynamoDbRequests(DynamoDbRequests.settings("dynamodb:", timeout), () -> {});
     }
 
     /**
@@ -64,7 +65,6 @@ public final class DynamoDbGuard {
      * @throws IllegalArgumentException if the timeout is invalid
      */
     public static DynamoDbGuard of(DynamoDbClient client, Duration requestTimeout) {
-        DynamoDbRequests.checkTimeout(requestTimeout);
         return new DynamoDbGuard(Objects.requireNonNull(client, "client"), requestTimeout);
     }
 
@@ -106,12 +106,12 @@ public final class DynamoDbGuard {
     public UpdateItemResponse update(Offer offer, UpdateItemRequest request) {
         String attribute = "fence:" + offer.resource();
         UpdateItemRequest fenced = fence(request, attribute, offer.token());
-        long deadline = requests.deadline(timeout);
+        long deadline = TimeSource.system().nanos() + timeout.toNanos();
         try {
-            return requests.send(
+            return requests.run(
                     Kind.WRITE,
                     request.tableName(),
-                    deadline,
+                    timeout,
                     settings -> client.updateItem(fenced.toBuilder()
                             .overrideConfiguration(overrides(request, settings))
                             .build()));
@@ -150,10 +150,10 @@ public final class DynamoDbGuard {
     }
 
     private Optional<FencingToken> storedToken(UpdateItemRequest request, String attribute, long deadline) {
-        AttributeValue stored = requests.send(
+        AttributeValue stored = requests.run(
                         Kind.READ,
                         request.tableName(),
-                        deadline,
+                        Duration.ofNanos(deadline - TimeSource.system().nanos()),
                         settings -> client.getItem(get -> get.tableName(request.tableName())
                                 .key(request.key())
                                 .consistentRead(true)

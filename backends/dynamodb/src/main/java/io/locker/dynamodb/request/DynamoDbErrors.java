@@ -4,7 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.dynamodb.request.DynamoDbRequests.Kind;
+import io.locker.versioned.Attempt;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
@@ -29,23 +29,12 @@ public final class DynamoDbErrors {
             "IncompleteSignatureException",
             "MissingAuthenticationTokenException");
 
-    /** A transaction, or a write in another region, was using the item. */
-    private static final Set<String> CONFLICTS =
-            Set.of("TransactionConflictException", "ReplicatedWriteConflictException");
-
     private static final int MAX_CAUSES = 20;
 
     private DynamoDbErrors() {}
 
-    /** Returns whether a request changed nothing, and may succeed after a pause. */
-    static boolean isWorthRepeating(RuntimeException failure, Kind kind) {
-        if (failure.getCause() instanceof IOException) {
-            return kind == Kind.READ && !couldNotConnect(failure);
-        }
-        return failure instanceof AwsServiceException response
-                && (isRejection(response)
-                        ? response.isThrottlingException() || CONFLICTS.contains(code(response))
-                        : kind == Kind.READ);
+    static boolean isExpiredLogin(RuntimeException failure) {
+        return failure instanceof AwsServiceException response && code(response).equals(EXPIRED);
     }
 
     /** The SDK corrects its clock after a signature that was refused for its time, so that refusal passes. */
@@ -55,37 +44,42 @@ public final class DynamoDbErrors {
                 && !response.isClockSkewException();
     }
 
-    /** Translates a failure; {@code sent} tells whether the SDK passed the request to its HTTP client. */
-    static LockException translate(RuntimeException failure, Kind kind, boolean sent, String table) {
-        if (failure instanceof AwsServiceException response && isRejection(response)) {
-            return rejected(response, "table=" + table + " code=" + code(response));
-        }
+    /** Translates a failure, and tells the attempt if it is routine or a refused login. */
+    static LockException translate(RuntimeException failure, Attempt attempt, String table) {
         if (failure instanceof BackendUnavailableException ours) {
-            return ours;
+            return ours.getCause() instanceof NotPermittedException ? attempt.loginRefused(ours) : ours;
         }
         String fields = "table=" + table + " detail=" + failure.getMessage();
-        if (!sent && failure instanceof SdkClientException && !(failure instanceof ApiCallTimeoutException)) {
+        if (failure instanceof AwsServiceException response) {
+            // A write may have been applied despite a status of 500 or more.
+            return response.statusCode() / 100 == 4
+                    ? rejected(response, attempt, "table=" + table + " code=" + code(response))
+                    : attempt.retry(
+                            new OutcomeUnknownException("DynamoDB failed during a request. " + fields, failure));
+        }
+        if (!attempt.isSent()
+                && failure instanceof SdkClientException
+                && !(failure instanceof ApiCallTimeoutException)) {
             // Not lasting, because the source of the credentials can be a service that is briefly unavailable.
             return new BackendUnavailableException(
                     "The AWS SDK could not prepare the request; check its credentials. " + fields, failure);
         }
-        if (!sent || kind == Kind.READ || couldNotConnect(failure)) {
-            return new BackendUnavailableException(
-                    "DynamoDB cannot be reached or failed, and nothing was changed. " + fields, failure);
-        }
-        return new OutcomeUnknownException(
-                "DynamoDB did not confirm the write, which may have been applied. " + fields, failure);
+        return hasCause(failure, cause -> cause instanceof ConnectException || cause instanceof UnknownHostException)
+                ? new BackendUnavailableException(
+                        "DynamoDB cannot be reached, and nothing was changed. " + fields, failure)
+                : new OutcomeUnknownException("DynamoDB did not respond to a request. " + fields, failure);
     }
 
-    private static LockException rejected(AwsServiceException response, String fields) {
+    private static LockException rejected(AwsServiceException response, Attempt attempt, String fields) {
         if (isRefusedLogin(response)) {
             // The server's message is left out, because it can quote a session token.
             String message = "DynamoDB refused the credentials. " + fields;
-            return BackendUnavailableException.lasting(message, new NotPermittedException(message, null));
+            return attempt.loginRefused(
+                    BackendUnavailableException.lasting(message, new NotPermittedException(message, null)));
         }
         if (response.isThrottlingException()) {
-            return new BackendUnavailableException(
-                    "DynamoDB throttled the request; raise the table's capacity. " + fields, response);
+            return attempt.retry(new BackendUnavailableException(
+                    "DynamoDB throttled the request; raise the table's capacity. " + fields, response));
         }
         String detailed = fields + " detail=" + response.getMessage();
         return switch (code(response)) {
@@ -95,13 +89,11 @@ public final class DynamoDbErrors {
                 BackendUnavailableException.lasting("DynamoDB rejected the request as invalid. " + detailed, response);
             case "ResourceNotFoundException" ->
                 new BackendUnavailableException("The table does not exist or is not active. " + fields, response);
+            case "TransactionConflictException", "ReplicatedWriteConflictException" ->
+                attempt.retry(new BackendUnavailableException(
+                        "A transaction or another region was using the item. " + fields, response));
             default -> new BackendUnavailableException("DynamoDB rejected the request. " + detailed, response);
         };
-    }
-
-    /** A write may have been applied despite a status of 500 or more. */
-    private static boolean isRejection(AwsServiceException response) {
-        return response.statusCode() / 100 == 4;
     }
 
     private static String code(AwsServiceException response) {
@@ -131,10 +123,6 @@ public final class DynamoDbErrors {
         return mayRecover || outage
                 ? new BackendUnavailableException(message, failure)
                 : BackendUnavailableException.lasting(message, failure);
-    }
-
-    private static boolean couldNotConnect(Throwable failure) {
-        return hasCause(failure, cause -> cause instanceof ConnectException || cause instanceof UnknownHostException);
     }
 
     private static boolean hasCause(Throwable failure, Predicate<Throwable> test) {

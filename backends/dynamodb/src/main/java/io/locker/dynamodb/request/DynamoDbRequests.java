@@ -1,34 +1,21 @@
 package io.locker.dynamodb.request;
 
-import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
-import io.locker.internal.Backoff;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.LoginBackoff;
-import io.locker.internal.Uninterruptibly;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
 import io.locker.spi.ServerClock;
 import io.locker.spi.TimeSource;
+import io.locker.versioned.Attempt;
+import io.locker.versioned.StoreRunner;
+import io.locker.versioned.StoreRunner.Kind;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
-import software.amazon.awssdk.core.SdkServiceClientConfiguration;
-import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.core.interceptor.Context;
 import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
@@ -36,166 +23,109 @@ import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
 import software.amazon.awssdk.retries.api.RetryStrategy;
 import software.amazon.awssdk.services.dynamodb.model.ConditionalCheckFailedException;
 
-/**
- * Sends requests through the SDK, each within its deadline, and repeats only those that certainly changed nothing.
- *
- * <p>The SDK runs on threads of this class, because it uses interrupts for its timeouts, fails on a caller's interrupt,
- * and does not limit the time for finding credentials or resolving a host. This class is thread-safe.
- */
-public final class DynamoDbRequests implements AutoCloseable {
+/** Makes calls of the SDK without its retries, and reads the server's clock from the responses. Thread-safe. */
+public final class DynamoDbRequests {
     public static final int MAX_REQUESTS = 12;
     public static final int MAX_HEARTBEATS = 4;
 
-    private static final Backoff THROTTLED = Backoff.ofMillis(50, 1_000);
     private static final RetryStrategy NO_RETRIES = AwsRetryStrategy.doNotRetry();
 
-    private final TimeSource time;
-    private final Runnable onRefusedLogin;
+    private final StoreRunner runner;
+    private final Runnable forgetCredentials;
     private final ServerClock clock;
-    private final LoginBackoff logins;
-    private final Semaphore requests = new Semaphore(MAX_REQUESTS, true);
-    private final Semaphore heartbeats = new Semaphore(MAX_HEARTBEATS, true);
-    private final AtomicInteger rejections = new AtomicInteger();
-    private final ExecutorService threads = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            10,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            DaemonThreads.factory("locker-dynamodb"));
-
-    /** The kinds of request. A heartbeat is a write that does not wait behind the other kinds. */
-    public enum Kind {
-        READ,
-        WRITE,
-        HEARTBEAT
-    }
 
     /** A call of the SDK, which must apply the given settings to its request. */
     public interface Call<T> extends Function<Consumer<AwsRequestOverrideConfiguration.Builder>, T> {}
 
-    public DynamoDbRequests(TimeSource time, Runnable onRefusedLogin) {
-        this.time = time;
-        this.onRefusedLogin = onRefusedLogin;
+    public DynamoDbRequests(OpenRequest request, Runnable forgetCredentials) {
+        this.forgetCredentials = forgetCredentials;
+        runner = new StoreRunner("dynamodb", request, MAX_REQUESTS, MAX_HEARTBEATS);
         // The header has whole seconds, and the second one allows for differences between the service's hosts.
-        clock = new ServerClock(time, Duration.ofSeconds(2));
-        logins = new LoginBackoff(time);
+        clock = new ServerClock(request.time(), Duration.ofSeconds(2));
     }
 
-    public static void checkTimeout(Duration requestTimeout) {
+    /** Returns the settings for an application's own client; the address appears only in messages. */
+    public static OpenRequest settings(String address, Duration requestTimeout) {
         if (requestTimeout.toMillis() < 1) {
             throw new IllegalArgumentException(
                     "The request timeout must be at least 1 ms. requestTimeout=" + requestTimeout);
         }
+        return new OpenRequest(BackendUri.parse(address), requestTimeout, TimeSource.system());
+    }
+
+    public StoreRunner runner() {
+        return runner;
     }
 
     public ServerClock clock() {
         return clock;
     }
 
-    public long deadline(Duration timeout) {
-        return time.nanos() + timeout.toNanos();
+    /** Makes a call through the runner. */
+    public <T> T run(Kind kind, String table, Duration timeout, Call<T> call) {
+        return runner.run(kind, timeout, attempt -> send(attempt, table, call));
     }
 
     /**
-     * Makes a call, and backs off while DynamoDB throttles it.
+     * Makes a call on the runner's thread. The call may send one request at a time, each with the given settings.
      *
      * @throws ConditionalCheckFailedException if the condition of a write was not met
      * @throws LockException for any other failure
      */
-    public <T> T send(Kind kind, String table, long deadline, Call<T> call) {
-        logins.check(null);
-        while (true) {
-            Attempt attempt = new Attempt();
+    public <T> T send(Attempt attempt, String table, Call<T> call) {
+        attempt.notSent();
+        attempt.loggingIn(null);
+        for (boolean renewed = false; ; renewed = true) {
             try {
-                T response = run(kind == Kind.HEARTBEAT ? heartbeats : requests, deadline, attempt, call);
-                rejections.set(0);
-                logins.succeeded();
-                return response;
+                return call.apply(new Transmission(attempt)::configure);
             } catch (ConditionalCheckFailedException e) {
                 throw e;
             } catch (RuntimeException e) {
-                boolean sent = attempt.transmitted.getAndSet(true);
-                if (!DynamoDbErrors.isWorthRepeating(e, kind) || !backOff(deadline)) {
-                    LockException failure = DynamoDbErrors.translate(e, kind, sent, table);
-                    if (DynamoDbErrors.isRefusedLogin(e)) {
-                        onRefusedLogin.run();
-                        logins.failed(null, failure);
-                    }
-                    throw failure;
+                if (DynamoDbErrors.isRefusedLogin(e)) {
+                    forgetCredentials.run();
+                }
+                if (renewed || !DynamoDbErrors.isExpiredLogin(e)) {
+                    throw DynamoDbErrors.translate(e, attempt, table);
                 }
             }
         }
     }
 
-    /** Pauses, unless the next attempt would get less time than the pause takes, and would probably time out. */
-    private boolean backOff(long deadline) {
-        long delay = THROTTLED.delay(rejections.incrementAndGet());
-        long pause = delay / 2 + ThreadLocalRandom.current().nextLong(delay / 2);
-        if (deadline - time.nanos() < 2 * pause) {
-            return false;
-        }
-        boolean unused = time.await(time.nanos() + pause, new CompletableFuture<>());
-        return true;
-    }
-
-    private <T> T run(Semaphore permits, long deadline, Attempt attempt, Call<T> call) {
-        Duration timeout = Duration.ofNanos(deadline - time.nanos());
-        if (!Uninterruptibly.until(time, deadline, nanos -> permits.tryAcquire(nanos, TimeUnit.NANOSECONDS))) {
-            throw ApiCallTimeoutException.create(timeout.toMillis());
-        }
-        Consumer<AwsRequestOverrideConfiguration.Builder> settings = request -> request.addPlugin(attempt::configure)
-                .apiCallTimeout(Duration.ofNanos(Math.max(1_000_000, deadline - time.nanos())));
-        CompletableFuture<T> response;
-        try {
-            response = CompletableFuture.supplyAsync(() -> call.apply(settings), threads)
-                    .whenComplete((result, failure) -> permits.release());
-        } catch (RejectedExecutionException e) {
-            permits.release();
-            throw new BackendUnavailableException("The backend is closed.", e);
-        }
-        if (!time.await(deadline, response)) {
-            throw ApiCallTimeoutException.create(timeout.toMillis());
-        }
-        try {
-            return response.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof RuntimeException failure ? failure : e;
-        }
-    }
-
-    @Override
-    public void close() {
-        threads.shutdown();
-    }
-
-    /** Lets the SDK transmit one request at most once, and not after its caller has given up. */
-    private final class Attempt implements ExecutionInterceptor {
-        private final AtomicBoolean transmitted = new AtomicBoolean();
+    /** Lets the SDK transmit a request at most once, and not after its caller has given up. */
+    private final class Transmission implements ExecutionInterceptor {
+        private final Attempt attempt;
         private long sentAt;
 
-        /** Changes the copy of the client's settings that the SDK makes for this request. */
-        void configure(SdkServiceClientConfiguration.Builder client) {
-            client.overrideConfiguration(client.overrideConfiguration().toBuilder()
-                    .retryStrategy(NO_RETRIES)
-                    .addExecutionInterceptor(this)
-                    .build());
+        Transmission(Attempt attempt) {
+            this.attempt = attempt;
+        }
+
+        /** A plugin changes only the copy of the client's settings that the SDK makes for this request. */
+        void configure(AwsRequestOverrideConfiguration.Builder request) {
+            attempt.notSent();
+            request.apiCallTimeout(attempt.remaining())
+                    .addPlugin(client -> client.overrideConfiguration(client.overrideConfiguration().toBuilder()
+                            .retryStrategy(NO_RETRIES)
+                            .addExecutionInterceptor(this)
+                            .build()));
         }
 
         @Override
         public void beforeTransmission(Context.BeforeTransmission context, ExecutionAttributes attributes) {
-            if (transmitted.getAndSet(true)) {
+            if (attempt.isSent()) {
                 throw NonRetryableException.create("The request was already sent or abandoned.");
             }
+            attempt.sending();
             sentAt = clock.nanos();
         }
 
         @Override
         public void afterTransmission(Context.AfterTransmission context, ExecutionAttributes attributes) {
             int status = context.httpResponse().statusCode();
+            context.httpResponse()
+                    .firstMatchingHeader("Retry-After")
+                    .filter(seconds -> status >= 400 && seconds.matches("[0-9]{1,9}"))
+                    .ifPresent(seconds -> attempt.pause(Duration.ofSeconds(Long.parseLong(seconds))));
             try {
                 // Other statuses can come from a proxy, with its own clock.
                 context.httpResponse()
