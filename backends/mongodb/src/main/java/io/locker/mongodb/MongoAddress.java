@@ -8,13 +8,12 @@ import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCompressor;
 import com.mongodb.MongoNamespace;
-import io.locker.internal.Authority;
-import io.locker.internal.Credentials;
-import io.locker.internal.PasswordSource;
-import io.locker.internal.TlsOptions;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
+import io.locker.versioned.StoreAddress;
+import io.locker.versioned.StorePassword;
+import io.locker.versioned.StoreTls;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
@@ -29,14 +28,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param uri the address, with the usual spelling of each parameter
  * @param namespace the database and the collection of the locks
- * @param login the user and the password; each may be missing
+ * @param authority the hosts, the user and the password
  * @param tls the files for TLS; null without TLS
  */
 record MongoAddress(
         BackendUri uri,
         MongoNamespace namespace,
-        Credentials login,
-        @Nullable TlsOptions tls) {
+        StoreAddress authority,
+        @Nullable StoreTls tls) {
     /** The default name of both the database and the collection. */
     static final String DEFAULT_NAME = "locker";
 
@@ -49,14 +48,12 @@ record MongoAddress(
 
     static MongoAddress of(OpenRequest request) {
         BackendUri uri = MongoParameters.normalize(request.uri());
-        PasswordSource password =
-                PasswordSource.of(new OpenRequest(uri, request.requestTimeout(), request.time(), request.password()));
-        Authority authority = Authority.of(uri, EXAMPLE);
+        OpenRequest normal = new OpenRequest(uri, request.requestTimeout(), request.time(), request.password());
+        StoreAddress authority = StoreAddress.of(normal, EXAMPLE);
         // Some mechanisms, such as X.509, take a user without a password.
-        Credentials login = (password == null && uri.parameters().containsKey("authMechanism")
-                        ? authority.credentials()
-                        : authority.userAndPassword(password))
-                .orElse(Credentials.NONE);
+        if (StorePassword.of(normal).isPresent() || !uri.parameters().containsKey("authMechanism")) {
+            authority.requireUserAndPasswordOrNeither();
+        }
         if (authority.rawHosts().matches("(?i).*\\.docdb(-elastic)?\\.amazonaws\\.com\\b.*")) {
             throw new IllegalArgumentException(
                     "Amazon DocumentDB is not supported, because it lacks linearizable reads; use dynamodb:. address="
@@ -64,16 +61,15 @@ record MongoAddress(
         }
         // The paths admin and $external name only the database of the user.
         MongoNamespace namespace = namespace(
-                authority.pathName().matches("(admin|\\$external)?") ? DEFAULT_NAME : authority.pathName(),
+                authority.path().matches("(admin|\\$external)?") ? DEFAULT_NAME : authority.path(),
                 uri.parameters().getOrDefault("collection", DEFAULT_NAME));
-        MongoAddress address =
-                new MongoAddress(uri, namespace, login, usesTls(uri) ? TlsOptions.of(uri, true, "") : null);
+        MongoAddress address = new MongoAddress(uri, namespace, authority, usesTls(uri) ? StoreTls.of(normal) : null);
         address.validate();
         return address;
     }
 
     private static boolean usesTls(BackendUri uri) {
-        boolean hasFiles = TlsOptions.PARAMETERS.stream().anyMatch(uri.parameters()::containsKey);
+        boolean hasFiles = StoreTls.PARAMETERS.stream().anyMatch(uri.parameters()::containsKey);
         String setting = uri.parameters().getOrDefault("tls", uri.parameters().get("ssl"));
         if (setting == null) {
             return hasFiles || isSrv(uri);
@@ -105,7 +101,7 @@ record MongoAddress(
     }
 
     private void validate() {
-        String text = connectionString(login.source() == null && login.fixedPassword() == null ? null : "hidden");
+        String text = connectionString(authority.password().isEmpty() ? null : "hidden");
         try {
             MongoClientSettings unused = MongoClientSettings.builder()
                     .applyConnectionString(new ConnectionString(text, (name, type) -> List.of()))
@@ -145,15 +141,14 @@ record MongoAddress(
     }
 
     private String connectionString(@Nullable String password) {
-        Authority authority = Authority.of(uri, EXAMPLE);
         String hosts = authority.hosts(PORT).stream().map(HostPort::toString).collect(Collectors.joining(","));
-        String user = encode(login.user()) + (password == null ? "" : ":" + encode(password));
+        String user = encode(authority.user()) + (password == null ? "" : ":" + encode(password));
         String query = uri.parameters().entrySet().stream()
                 .filter(parameter -> MongoParameters.isForDriver(parameter.getKey()))
                 .map(parameter -> parameter.getKey() + "=" + encode(parameter.getValue()))
                 .collect(Collectors.joining("&"));
         return uri.scheme() + "://" + (user.isEmpty() ? "" : user + "@") + (isSrv(uri) ? authority.rawHosts() : hosts)
-                + "/" + encode(authority.pathName()) + (query.isEmpty() ? "" : "?" + query);
+                + "/" + encode(authority.path()) + (query.isEmpty() ? "" : "?" + query);
     }
 
     private static String encode(String text) {

@@ -9,9 +9,6 @@ import com.mongodb.client.model.Aggregates;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Projections;
 import io.locker.api.LockException;
-import io.locker.internal.Backoff;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.RetryPolicy;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
@@ -38,7 +35,8 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
     /** How long the server holds a request for events if there are none. */
     private static final Duration AWAIT = Duration.ofSeconds(5);
 
-    private static final Backoff RECONNECTS = Backoff.ofMillis(100, 4_000);
+    private static final long MIN_PAUSE = MILLISECONDS.toNanos(100);
+    private static final long MAX_PAUSE = MILLISECONDS.toNanos(4_000);
     private static final String SUBSCRIBERS = "fullDocument." + MongoStore.SUBSCRIBERS;
 
     private final MongoConnection connection;
@@ -89,7 +87,7 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
         if (needsReader && readers < STREAMS && !listeners.isEmpty()) {
             Set<String> subscribers = Set.copyOf(listeners.keySet());
             CompletableFuture<Void> end = obsolete;
-            DaemonThreads.start("locker-mongodb-feed", () -> {
+            MongoConnection.startThread("locker-mongodb-feed", () -> {
                 try {
                     readUntil(end, subscribers);
                 } finally {
@@ -107,15 +105,15 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
     }
 
     private void readUntil(CompletableFuture<Void> end, Set<String> subscribers) {
-        int failures = 0;
-        while (!time.await(time.nanos() + RECONNECTS.delay(failures), end)) {
+        long pause = 0;
+        while (!time.await(time.nanos() + pause, end)) {
             long begin = time.nanos();
             try {
                 connection.database(AWAIT.plus(timeout)).ifPresent(database -> read(database, subscribers, end));
             } catch (RuntimeException e) {
-                warnOfRefusal(connection.errors().translate(e, false));
+                warnOfRefusal(connection.errors().translate(e));
             }
-            failures = time.nanos() - begin > AWAIT.toNanos() ? 1 : failures + 1;
+            pause = pause == 0 || time.nanos() - begin > AWAIT.toNanos() ? MIN_PAUSE : Math.min(MAX_PAUSE, 2 * pause);
         }
     }
 
@@ -152,7 +150,7 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
     }
 
     private void warnOfRefusal(LockException failure) {
-        if (RetryPolicy.isRefusal(failure) && warned.compareAndSet(false, true)) {
+        if (MongoErrors.isRefusal(failure) && warned.compareAndSet(false, true)) {
             System.getLogger(MongoChangeFeed.class.getName())
                     .log(
                             Level.WARNING,

@@ -4,7 +4,7 @@ import com.mongodb.MongoClientSettings;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import com.mongodb.connection.ServerDescription;
-import io.locker.internal.DaemonThreads;
+import io.locker.versioned.StorePassword;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -53,12 +53,12 @@ interface MongoClientSource {
 
         @Override
         public @Nullable String password() {
-            return address.login().password();
+            return address.authority().password().map(StorePassword::read).orElse(null);
         }
 
         @Override
         public String loginHint() {
-            return address.login().hint();
+            return address.authority().password().map(StorePassword::hint).orElse("");
         }
 
         @Override
@@ -68,8 +68,7 @@ interface MongoClientSource {
 
         @Override
         public MongoClient client(@Nullable String password) {
-            SSLContext context =
-                    address.tls() == null ? null : address.tls().load().context();
+            SSLContext context = address.tls() == null ? null : address.tls().context();
             MongoClient client = current.get();
             if (client == null
                     || !Objects.equals(password, currentPassword)
@@ -94,7 +93,7 @@ interface MongoClientSource {
             MongoClient client = current.getAndSet(null);
             if (client != null) {
                 // Closing ends the driver's sessions on the server, which may not respond.
-                DaemonThreads.start("locker-mongodb-close", client::close);
+                MongoConnection.startThread("locker-mongodb-close", client::close);
             }
         }
     }

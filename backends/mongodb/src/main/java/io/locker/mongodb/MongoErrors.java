@@ -15,10 +15,14 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.versioned.Attempt;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +48,20 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
      */
     private static final Set<Integer> REJECTED = Set.of(2, 9, 20, 73, 121, 166);
 
+    /** CommandNotSupported, as from Azure Cosmos DB, and the code with which Amazon DocumentDB says the same. */
+    private static final Set<Integer> UNSUPPORTED = Set.of(115, 303);
+
+    /** The code with which Azure Cosmos DB throttles a request. */
+    private static final int THROTTLED = 16_500;
+
+    private static final Pattern RETRY_AFTER = Pattern.compile("RetryAfterMs=([0-9]{1,9})");
+
+    /** Returns whether a failure lasts until somebody corrects its cause. */
+    static boolean isRefusal(LockException failure) {
+        return failure instanceof NotPermittedException
+                || (failure instanceof BackendUnavailableException unavailable && !unavailable.mayPass());
+    }
+
     /** Returns the code of the server's error behind a failure; 0 if there is none. */
     static int code(@Nullable Throwable failure) {
         if (failure instanceof MongoCommandException error) {
@@ -54,29 +72,49 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
 
     /** Returns whether a command may succeed on another connection. A closed client reports an illegal state. */
     static boolean needsNewConnection(RuntimeException failure) {
-        return failure instanceof MongoSocketException
+        return lostServer(failure)
                 || failure instanceof IllegalStateException
-                || failure instanceof MongoSecurityException
+                || failure instanceof MongoSecurityException;
+    }
+
+    static boolean lostServer(RuntimeException failure) {
+        return failure instanceof MongoSocketException
                 || failure instanceof MongoConnectionPoolClearedException
                 || failure instanceof MongoNotPrimaryException
                 || failure instanceof MongoNodeIsRecoveringException;
     }
 
     /** Returns whether a write has certainly failed before it changed a document. */
-    static boolean changedNothing(Throwable failure) {
-        return failure instanceof MongoSocketOpenException
+    private static boolean changedNothing(Throwable failure) {
+        return Set.of(THROTTLED, NAMESPACE_NOT_FOUND, DUPLICATE_KEY).contains(code(failure))
+                || failure instanceof MongoSocketOpenException
                 || failure instanceof MongoSecurityException
                 || failure instanceof MongoConnectionPoolClearedException
                 || (failure instanceof MongoNotPrimaryException error
                         && !error.getResponse().containsKey("writeConcernError"));
     }
 
-    LockException translate(@Nullable Throwable failure, boolean writeWasSent) {
+    /** Translates the failure of an attempt, and has it repeated if the server has throttled it. */
+    LockException translate(RuntimeException failure, Attempt attempt) {
+        if (failure instanceof MongoTimeoutException) {
+            LockException silence = noResponse(failure);
+            return attempt.isSent()
+                    ? new OutcomeUnknownException(String.valueOf(silence.getMessage()), silence.getCause())
+                    : silence;
+        }
+        if (code(failure) != THROTTLED) {
+            return translate(failure);
+        }
+        Matcher pause = RETRY_AFTER.matcher(String.valueOf(failure.getMessage()));
+        if (pause.find()) {
+            attempt.pause(Duration.ofMillis(Long.parseLong(pause.group(1))));
+        }
+        return attempt.retry(translate(failure));
+    }
+
+    LockException translate(RuntimeException failure) {
         if (failure instanceof LockException translated) {
             return translated;
-        }
-        if (failure == null || failure instanceof MongoTimeoutException) {
-            return noResponse(writeWasSent, failure);
         }
         int code = code(failure);
         String fields = " collection=" + namespace + " detail=" + detail(failure);
@@ -95,12 +133,18 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
             return BackendUnavailableException.lasting(
                     "MongoDB has a database whose name differs only in case; use that spelling." + fields, failure);
         }
+        if (UNSUPPORTED.contains(code)) {
+            return BackendUnavailableException.lasting(
+                    "The server lacks a feature that Locker needs; use MongoDB itself instead of an imitation such as"
+                            + " DocumentDB or Cosmos DB." + fields,
+                    failure);
+        }
         if (REJECTED.contains(code) || failure instanceof MongoIncompatibleDriverException) {
             return BackendUnavailableException.lasting(
                     "MongoDB cannot run Locker's commands; check its version and the collection." + fields, failure);
         }
-        if (writeWasSent && !changedNothing(failure)) {
-            return new OutcomeUnknownException("MongoDB did not confirm a write." + fields, failure);
+        if (!changedNothing(failure)) {
+            return new OutcomeUnknownException("MongoDB did not confirm a request." + fields, failure);
         }
         return new BackendUnavailableException(
                 failure instanceof MongoNotPrimaryException
@@ -117,14 +161,11 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
     }
 
     /** Returns the failure of a command that has timed out. Only the driver's monitors know why a server is missing. */
-    LockException noResponse(boolean writeWasSent, @Nullable Throwable timeout) {
+    LockException noResponse(@Nullable Throwable timeout) {
         String fields = " collection=" + namespace + " servers="
                 + servers.stream()
                         .map(server -> server.getAddress() + " " + server.getType())
                         .toList();
-        if (writeWasSent) {
-            return new OutcomeUnknownException("MongoDB did not confirm a write in time." + fields, timeout);
-        }
         Optional<String> mismatch = source.replicaSetMismatch(servers);
         if (mismatch.isPresent()) {
             return BackendUnavailableException.lasting(

@@ -1,14 +1,13 @@
 package io.locker.mongodb;
 
 import io.locker.api.NotPermittedException;
-import io.locker.internal.CertificateExaminer;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
+import io.locker.versioned.StoreTls;
 import io.locker.versioned.VersionedBackend;
-import java.time.Duration;
 import java.util.List;
 import org.bson.BsonArray;
 import org.bson.BsonBoolean;
@@ -22,24 +21,21 @@ final class MongoExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         MongoAddress address = MongoAddress.of(request);
-        Duration timeout = request.requestTimeout();
         try (MongoConnection connection = MongoConnection.to(address, request)) {
             BsonDocument hello;
             try {
-                hello = connection.readAdmin("hello", timeout);
+                hello = connection.readAdmin("hello");
             } finally {
                 examineCertificates(address, connection, request, checkup);
             }
-            boolean exists = MongoStore.checkCollection(connection, timeout);
+            boolean exists = MongoStore.checkCollection(connection);
             checkup.sound(Check.CONNECTION, "The server accepts the login. collection=" + address.namespace());
-            String version = connection
-                    .readAdmin("buildInfo", timeout)
-                    .getString("version")
-                    .getValue();
+            String version =
+                    connection.readAdmin("buildInfo").getString("version").getValue();
             checkup.version("MongoDB", version, OLDEST_VERSION);
             if (hello.containsKey("setName")) {
                 examineMembers(hello, connection.servers().size(), checkup);
-                examineJournal(connection, timeout, checkup);
+                examineJournal(connection, checkup);
             } else if (hello.containsKey("msg")) {
                 checkup.notChecked(Check.REPLICATION, "A router does not show the members of its shards.");
                 checkup.notChecked(Check.DURABILITY, "A router does not show the settings of its shards.");
@@ -65,8 +61,8 @@ final class MongoExaminer {
                     .map(server -> new HostPort(
                             server.getAddress().getHost(), server.getAddress().getPort()))
                     .toList();
-            new CertificateExaminer(address.uri(), request.requestTimeout(), checkup)
-                    .examine(servers, CertificateExaminer.Preamble.NONE);
+            StoreTls.examine(
+                    new OpenRequest(address.uri(), request.requestTimeout(), request.time()), servers, checkup);
         }
     }
 
@@ -93,10 +89,10 @@ final class MongoExaminer {
         }
     }
 
-    private static void examineJournal(MongoConnection connection, Duration timeout, Checkup checkup) {
+    private static void examineJournal(MongoConnection connection, Checkup checkup) {
         BsonDocument config;
         try {
-            config = connection.readAdmin("replSetGetConfig", timeout).getDocument("config");
+            config = connection.readAdmin("replSetGetConfig").getDocument("config");
         } catch (NotPermittedException e) {
             checkup.notChecked(
                     Check.DURABILITY,

@@ -73,7 +73,7 @@ public final class MongoOptions {
         }
         BackendUri name = new BackendUri("mongodb", namespace.getFullName(), Map.of());
         OpenRequest request = new OpenRequest(name, requestTimeout, TimeSource.system());
-        MongoConnection connection = new MongoConnection(password -> client, namespace, request.time());
+        MongoConnection connection = new MongoConnection(password -> client, namespace, request);
         return VersionedBackend.open(MongoStore.open(connection, request, false), request);
     }
 }

@@ -3,13 +3,13 @@ package io.locker.mongodb;
 import com.mongodb.connection.ServerDescription;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.NotSetUp;
-import io.locker.mongodb.MongoConnection.Kind;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.ServerClock;
 import io.locker.spi.TimeSource;
-import io.locker.spi.VersionedStore;
+import io.locker.versioned.AbstractVersionedStore;
+import io.locker.versioned.Attempt;
+import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Items as the documents of one collection. Each write is a {@code findAndModify} that a majority has journaled, and
  * each version is random. The server adds its time to each document that it returns.
  */
-final class MongoStore implements VersionedStore {
+final class MongoStore extends AbstractVersionedStore {
     static final String SUBSCRIBERS = "subscribers";
 
     private static final String ID = "_id";
@@ -60,26 +60,28 @@ final class MongoStore implements VersionedStore {
     private final boolean mayWrite;
 
     private MongoStore(MongoConnection connection, OpenRequest request, boolean exists, boolean mayWrite) {
-        Duration timeout = request.requestTimeout();
+        super(connection.runner());
         TimeSource time = request.time();
         this.connection = connection;
         this.mayWrite = mayWrite;
         collection = connection.namespace().getCollectionName();
         clock = new ServerClock(time, Duration.ofMillis(1));
-        BsonDocument response = exists ? refuseIfForeign(timeout) : hello(timeout);
+        BsonDocument response = exists ? refuseIfForeign() : connection.runner().read(this::hello);
         // A member names its replica set, or says that it has yet to join one; a router sends a message. Both add
         // their logical time to the result of a query.
         boolean replicated =
                 Stream.of("setName", "isreplicaset", "msg", "operationTime").anyMatch(response::containsKey);
-        feed = replicated ? Optional.of(new MongoChangeFeed(connection, timeout, time)) : Optional.empty();
+        feed = replicated
+                ? Optional.of(new MongoChangeFeed(connection, request.requestTimeout(), time))
+                : Optional.empty();
     }
 
     /** Connects, and checks the collection. It creates nothing; the first write creates a missing collection. */
     static MongoStore open(MongoConnection connection, OpenRequest request, boolean mustExist) {
         try {
-            boolean exists = checkCollection(connection, request.requestTimeout());
+            boolean exists = checkCollection(connection);
             if (!exists && mustExist) {
-                throw NotSetUp.error("collection=" + connection.namespace());
+                throw VersionedBackend.notSetUp("collection=" + connection.namespace());
             }
             return new MongoStore(connection, request, exists, !mustExist);
         } catch (RuntimeException | Error e) {
@@ -89,11 +91,11 @@ final class MongoStore implements VersionedStore {
     }
 
     /** Returns whether the collection exists, and refuses one that would merge or reorder keys. */
-    static boolean checkCollection(MongoConnection connection, Duration timeout) {
+    static boolean checkCollection(MongoConnection connection) {
         Document command = new Document("listIndexes", connection.namespace().getCollectionName());
         BsonArray indexes;
         try {
-            indexes = firstBatch(connection.run(Kind.READ, command, timeout));
+            indexes = firstBatch(connection.runner().read(attempt -> connection.send(command, attempt)));
         } catch (BackendUnavailableException e) {
             if (MongoErrors.code(e) == MongoErrors.NAMESPACE_NOT_FOUND) {
                 return false;
@@ -120,17 +122,21 @@ final class MongoStore implements VersionedStore {
      * Refuses a collection that has other documents, unless a client has opened it before: a stray document must not
      * stop a working installation. Reads the clock, and returns the last response.
      */
-    private BsonDocument refuseIfForeign(Duration timeout) {
+    private BsonDocument refuseIfForeign() {
         Document own = new Document(VERSION, OWN_VERSION).append(SUBSCRIBERS, Map.of("$type", "array"));
-        BsonDocument floor = query(new Document(own).append(ID, FLOOR), VERSION_ONLY, 1, "local", timeout);
+        BsonDocument floor = findAny(new Document(own).append(ID, FLOOR));
         if (!firstBatch(floor).isEmpty()) {
             return floor;
         }
         Document foreign = new Document("$nor", List.of(own, new Document(ID, STAND_IN)));
-        if (!firstBatch(query(foreign, VERSION_ONLY, 1, "local", timeout)).isEmpty()) {
+        if (!firstBatch(findAny(foreign)).isEmpty()) {
             throw foreignDocument();
         }
-        return hello(timeout);
+        return connection.runner().read(this::hello);
+    }
+
+    private BsonDocument findAny(Document filter) {
+        return connection.runner().read(attempt -> query(filter, VERSION_ONLY, 1, "local", attempt));
     }
 
     /** An operator can turn a standalone server into a replica set while the client runs. */
@@ -139,14 +145,13 @@ final class MongoStore implements VersionedStore {
     }
 
     @Override
-    public Optional<Item> get(String key, Duration timeout) {
+    protected Optional<Item> get(String key, Attempt attempt) {
         if (isStandalone()) {
-            return readAndAwaitJournal(key, timeout).map(this::item);
+            return readAndAwaitJournal(key, attempt).map(this::item);
         }
-        long deadline = clock.nanos() + timeout.toNanos();
         if (mayWrite && majorityNeedsPrimary()) {
             try {
-                return readAndMark(key, timeout);
+                return readAndMark(key, attempt);
             } catch (BackendUnavailableException e) {
                 // Another client may have created the stand-in at the same time.
                 if (MongoErrors.code(e) != MongoErrors.DUPLICATE_KEY) {
@@ -154,7 +159,7 @@ final class MongoStore implements VersionedStore {
                 }
             }
         }
-        return find(key, 1, LINEARIZABLE, timeUntil(deadline)).stream().findFirst();
+        return find(key, 1, LINEARIZABLE, attempt).stream().findFirst();
     }
 
     /**
@@ -171,7 +176,7 @@ final class MongoStore implements VersionedStore {
      * Reads with a write, which flushes the journal at once. It marks the key's document, or else the stand-in, because
      * even a deposed primary confirms an update that changes nothing. The mark leaves the version alone.
      */
-    private Optional<Item> readAndMark(String key, Duration timeout) {
+    private Optional<Item> readAndMark(String key, Attempt attempt) {
         String random = UUID.randomUUID().toString();
         Document query = new Document(ID, Map.of("$in", List.of(key, STAND_IN))).append(VERSION, OWN_VERSION);
         Document command = findAndModify(query, ITEM)
@@ -181,7 +186,7 @@ final class MongoStore implements VersionedStore {
                         "update",
                         onInsert(Map.of(ID, STAND_IN, VERSION, random)).append("$set", Map.of("read", random)))
                 .append("upsert", true);
-        return modify(Kind.READ, command, timeout)
+        return modify(command, attempt)
                 .filter(found -> text(found, ID).equals(key))
                 .map(this::item);
     }
@@ -190,13 +195,13 @@ final class MongoStore implements VersionedStore {
      * A standalone server has no linearizable reads, and shows writes that a crash would undo. An update that changes
      * nothing waits until the journal has all of them.
      */
-    private Optional<BsonDocument> readAndAwaitJournal(String key, Duration timeout) {
+    private Optional<BsonDocument> readAndAwaitJournal(String key, Attempt attempt) {
         Document read = findAndModify(new Document(ID, key), ITEM).append("update", onInsert(Map.of(VALUE, "")));
-        return modify(Kind.READ, read, timeout);
+        return modify(read, attempt);
     }
 
     @Override
-    public Optional<String> put(Put put, Duration timeout) {
+    protected Optional<String> put(Put put, Attempt attempt) {
         String version = UUID.randomUUID().toString();
         // A replacement, unlike an update, always shows its subscribers to the change stream.
         Map<String, Object> fields = Map.of(VALUE, put.value(), VERSION, version, SUBSCRIBERS, put.subscribers());
@@ -206,27 +211,32 @@ final class MongoStore implements VersionedStore {
                         .append("upsert", true)
                 : findAndModify(having(put.key(), put.expectedVersion()), VERSION_ONLY)
                         .append("update", fields);
-        return modify(kindOfWrite(put.key()), command.append("new", true), timeout)
-                .map(this::ownVersion)
-                .filter(version::equals);
+        try {
+            return modify(command.append("new", true), attempt)
+                    .map(this::ownVersion)
+                    .filter(version::equals);
+        } catch (BackendUnavailableException e) {
+            if (MongoErrors.code(e) == MongoErrors.DUPLICATE_KEY) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     @Override
-    public boolean delete(String key, String expectedVersion, Duration timeout) {
+    protected boolean delete(String key, String expectedVersion, Attempt attempt) {
         Document command = findAndModify(having(key, expectedVersion), VERSION_ONLY);
-        return modify(Kind.WRITE, command.append("remove", true), timeout).isPresent();
+        return modify(command.append("remove", true), attempt).isPresent();
     }
 
     @Override
-    public List<Item> list(String prefix, String after, int limit, Duration timeout) {
-        long deadline = clock.nanos() + timeout.toNanos();
+    protected List<Item> list(String prefix, String after, int limit, Attempt attempt) {
         boolean standalone = isStandalone();
         List<Item> page = new ArrayList<>();
         String last = after;
         while (true) {
             Map<String, String> range = Map.of("$gte", prefix, "$gt", last, "$lt", prefix + "~");
-            List<Item> found =
-                    find(range, limit - page.size(), standalone ? "local" : LINEARIZABLE, timeUntil(deadline));
+            List<Item> found = find(range, limit - page.size(), standalone ? "local" : LINEARIZABLE, attempt);
             page.addAll(found);
             if (page.size() == limit
                     || found.stream().mapToInt(MongoStore::size).sum() < WHOLE_RESPONSE_CHARACTERS) {
@@ -235,13 +245,9 @@ final class MongoStore implements VersionedStore {
             last = page.get(page.size() - 1).key();
         }
         if (standalone) {
-            Optional<BsonDocument> unused = readAndAwaitJournal(prefix, timeUntil(deadline));
+            Optional<BsonDocument> unused = readAndAwaitJournal(prefix, attempt);
         }
         return page;
-    }
-
-    private Duration timeUntil(long deadline) {
-        return Duration.ofNanos(deadline - clock.nanos());
     }
 
     /** Returns an item's characters, with an allowance for its version and the names of its fields. */
@@ -249,15 +255,15 @@ final class MongoStore implements VersionedStore {
         return item.key().length() + item.value().length() + 64;
     }
 
-    private List<Item> find(Object keys, int limit, String readConcern, Duration timeout) {
-        return firstBatch(query(new Document(ID, keys), ITEM, limit, readConcern, timeout)).stream()
+    private List<Item> find(Object keys, int limit, String readConcern, Attempt attempt) {
+        return firstBatch(query(new Document(ID, keys), ITEM, limit, readConcern, attempt)).stream()
                 .map(BsonValue::asDocument)
                 .map(this::item)
                 .toList();
     }
 
     private BsonDocument query(
-            Document filter, Map<String, Object> fields, int limit, String readConcern, Duration timeout) {
+            Document filter, Map<String, Object> fields, int limit, String readConcern, Attempt attempt) {
         Document command = new Document("find", collection)
                 .append("filter", filter)
                 .append("projection", fields)
@@ -267,7 +273,7 @@ final class MongoStore implements VersionedStore {
                 .append("singleBatch", true)
                 .append("readConcern", Map.of("level", readConcern));
         long sentAt = clock.nanos();
-        BsonDocument response = connection.run(Kind.READ, command, timeout);
+        BsonDocument response = connection.send(command, attempt);
         firstBatch(response).stream()
                 .findFirst()
                 .ifPresent(first -> observe(first.asDocument().get(NOW), sentAt));
@@ -282,23 +288,14 @@ final class MongoStore implements VersionedStore {
     }
 
     /** Runs a {@code findAndModify}, and returns its document; empty if none matched. */
-    private Optional<BsonDocument> modify(Kind kind, Document command, Duration timeout) {
+    private Optional<BsonDocument> modify(Document command, Attempt attempt) {
         long sentAt = clock.nanos();
-        BsonDocument response;
-        try {
-            response = connection.run(kind, command, timeout);
-        } catch (OutcomeUnknownException e) {
-            if (MongoErrors.code(e) == MongoErrors.DUPLICATE_KEY) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        BsonDocument response = connection.send(command, attempt);
         if (response.get("writeConcernError") instanceof BsonDocument error) {
-            String message = "A majority of MongoDB's members did not confirm a request. collection="
-                    + connection.namespace() + " detail=" + error.toJson();
-            throw kind == Kind.READ
-                    ? new BackendUnavailableException(message, null)
-                    : new OutcomeUnknownException(message, null);
+            throw new OutcomeUnknownException(
+                    "A majority of MongoDB's members did not confirm a request. collection=" + connection.namespace()
+                            + " detail=" + error.toJson(),
+                    null);
         }
         if (response.get("value") instanceof BsonDocument document) {
             observe(document.get(NOW), sentAt);
@@ -313,10 +310,6 @@ final class MongoStore implements VersionedStore {
 
     private static Document onInsert(Map<String, Object> fields) {
         return new Document("$setOnInsert", fields);
-    }
-
-    private static Kind kindOfWrite(String key) {
-        return key.startsWith("s") ? Kind.HEARTBEAT : Kind.WRITE;
     }
 
     private static BsonArray firstBatch(BsonDocument response) {
@@ -356,13 +349,13 @@ final class MongoStore implements VersionedStore {
     }
 
     @Override
-    public void readClock(Duration timeout) {
-        BsonDocument unused = hello(timeout);
+    protected void readClock(Attempt attempt) {
+        BsonDocument unused = hello(attempt);
     }
 
-    private BsonDocument hello(Duration timeout) {
+    private BsonDocument hello(Attempt attempt) {
         long sentAt = clock.nanos();
-        BsonDocument hello = connection.readAdmin("hello", timeout);
+        BsonDocument hello = connection.send("admin", new Document("hello", 1), attempt);
         observe(hello.get("localTime"), sentAt);
         return hello;
     }
@@ -393,7 +386,7 @@ final class MongoStore implements VersionedStore {
     }
 
     @Override
-    public void close() {
+    protected void closeConnections() {
         feed.ifPresent(MongoChangeFeed::close);
         connection.close();
     }

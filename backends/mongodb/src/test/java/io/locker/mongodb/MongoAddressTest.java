@@ -7,6 +7,7 @@ import com.mongodb.ConnectionString;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCompressor;
 import io.locker.spi.BackendUri;
+import io.locker.versioned.StorePassword;
 import java.lang.reflect.Field;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,8 @@ final class MongoAddressTest {
 
     private static MongoClientSettings settings(String text) {
         MongoAddress address = parse(text);
-        return address.settings(address.login().password(), null, MongoTestStore.TIMEOUT);
+        return address.settings(
+                address.authority().password().map(StorePassword::read).orElse(null), null, MongoTestStore.TIMEOUT);
     }
 
     @Test

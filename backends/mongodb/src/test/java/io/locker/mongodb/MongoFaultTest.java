@@ -3,6 +3,8 @@ package io.locker.mongodb;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.MongoCommandException;
+import com.mongodb.ServerAddress;
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
 import io.locker.api.BackendUnavailableException;
@@ -17,11 +19,14 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.bson.BsonDocument;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a call reports if it fails. The tests run in turn, because a server has only one setting of a fail point. */
 @Execution(ExecutionMode.SAME_THREAD)
@@ -102,12 +107,43 @@ final class MongoFaultTest {
         MongoAddress address = MongoAddress.of(request);
         MongoClient first = MongoClients.create(address.settings(null, null, TIMEOUT));
         Iterator<MongoClient> clients = List.of(first, place.console()).iterator();
-        MongoConnection connection =
-                new MongoConnection(password -> clients.next(), address.namespace(), request.time());
+        MongoConnection connection = new MongoConnection(password -> clients.next(), address.namespace(), request);
         try (VersionedStore replacing = MongoStore.open(connection, request, false)) {
             first.close();
 
             assertThat(replacing.get("l1", TIMEOUT)).isEmpty();
         }
+    }
+
+    /** Without a fail point, because MongoDB itself closes the connection instead of sending the code 303. */
+    @ParameterizedTest
+    @ValueSource(ints = {115, 303})
+    void aCommandThatAnImitationLacksIsALastingFailure(int code) {
+        MongoErrors errors = new MongoErrors(place.collection().getNamespace(), List.of(), password -> place.console());
+        BsonDocument response = BsonDocument.parse("{ok: 0, code: " + code + "}");
+
+        assertThat(errors.translate(new MongoCommandException(response, new ServerAddress())))
+                .hasMessageContaining("DocumentDB or Cosmos DB")
+                .isInstanceOfSatisfying(
+                        BackendUnavailableException.class,
+                        e -> assertThat(e.mayPass()).isFalse());
+    }
+
+    @Test
+    void aThrottledWriteIsRepeated() {
+        place.failNext(place.name(), "findAndModify", Map.of("errorCode", 16_500));
+
+        assertThat(store.put(CREATE, TIMEOUT)).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ping", "listIndexes", "findAndModify"})
+    void oneBrokenConnectionDoesNotFailTheOpening(String command) {
+        place.failNext(place.name(), command, Map.of("closeConnection", true));
+
+        MongoTestStore.open(place.address() + "&appName=" + place.name(), TIMEOUT)
+                .close();
+
+        assertThat(store.get("f", TIMEOUT)).isPresent();
     }
 }

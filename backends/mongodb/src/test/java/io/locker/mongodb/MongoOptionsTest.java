@@ -17,7 +17,6 @@ import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
 import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
-import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
 import io.locker.testkit.Await;
 import java.util.List;
@@ -71,7 +70,10 @@ final class MongoOptionsTest {
     }
 
     private MongoConnection connection() {
-        return new MongoConnection(password -> client, place.collection().getNamespace(), TimeSource.system());
+        return new MongoConnection(
+                password -> client,
+                place.collection().getNamespace(),
+                MongoTestStore.request(place.address(), MongoTestStore.TIMEOUT));
     }
 
     private List<BsonDocument> sent(String name) {
