@@ -37,7 +37,8 @@ final class Capture {
         }
     }
 
-    private static void run(String address, Path out) throws Exception {
+    /** Runs the scenario in a process of its own. */
+    static void run(String address, Path out) throws Exception {
         String classPath = System.getProperty("java.class.path");
         Process scenario = new ProcessBuilder("java", "-cp", classPath, "Scenario", address, out.toString())
                 .inheritIO()

@@ -3,15 +3,24 @@ package io.locker.testkit.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.AcquireOptions;
+import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.BackendProviderLookup;
 import io.locker.protocol.DecodedRecord;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
+import io.locker.spi.TimeSource;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.Grant;
 import io.locker.statemachine.LockTable;
 import io.locker.statemachine.LockView;
 import io.locker.statemachine.StateMachineLimits;
+import io.locker.testkit.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLDecoder;
@@ -25,6 +34,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
@@ -74,12 +84,31 @@ public record ReleasedData(Path directory) {
 
     /** Returns the greatest token that the release reported. */
     public long greatestToken() throws IOException {
-        return Pattern.compile("token=(\\d+)")
+        return reported("token").mapToLong(Long::parseLong).max().orElseThrow();
+    }
+
+    private Stream<String> reported(String field) throws IOException {
+        return Pattern.compile(field + "=(\\S+)")
                 .matcher(Files.readString(directory.resolve("locks.txt")))
                 .results()
-                .mapToLong(match -> Long.parseLong(match.group(1)))
-                .max()
-                .orElseThrow();
+                .map(match -> match.group(1));
+    }
+
+    /**
+     * Asserts that the store at an address contains the reported locks. Then ends the release's sessions, and asserts
+     * that a lock passes on with a greater token.
+     */
+    public void assertOpensAndPassesOn(String address) throws IOException, InterruptedException {
+        BackendUri uri = BackendUri.parse(address);
+        try (StoreBackend store = (StoreBackend)
+                BackendProviderLookup.forScheme(uri).open(new OpenRequest(uri, Await.SOON, TimeSource.system()))) {
+            assertMatches(store);
+            reported("session").distinct().forEach(store.sessions()::close);
+        }
+        try (Locker locker = Locker.open(address, LockerOptions.defaults().withRequestTimeout(Await.SOON));
+                Hold hold = locker.lock("orders/42").acquire(AcquireOptions.within(Await.EVENTUALLY))) {
+            assertThat(hold.token().value()).isGreaterThan(greatestToken());
+        }
     }
 
     /** Asserts that a store contains exactly the locks that the release reported. */
