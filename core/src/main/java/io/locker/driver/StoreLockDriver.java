@@ -322,6 +322,8 @@ final class StoreLockDriver implements ClaimDriver {
             lockClient.answer(response, now);
             if (response instanceof BackendResponse.CurrentRecord || response instanceof BackendResponse.Written) {
                 recordReadAt = now;
+                lockClient.boundStoreTime(
+                        adapter.lockSettings().profile().latestTime().orElse(0), now);
             }
             return lockClient.decoded().coming().hasOpenGrant();
         });

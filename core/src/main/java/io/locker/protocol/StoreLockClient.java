@@ -69,6 +69,11 @@ public final class StoreLockClient {
     private long lastRequestAt;
 
     private long lastRecordRequestAt;
+
+    /** A time that the store's clock had not passed at {@link #latestTimeAt}; 0 if the store does not measure it. */
+    private long latestTime;
+
+    private long latestTimeAt;
     private @Nullable BackendRequest inFlight;
     private @Nullable PlannedWrite plannedWrite; // the plan behind the request in flight
 
@@ -278,7 +283,16 @@ public final class StoreLockClient {
 
     private PlannedWrite plan(List<PendingOperation> operations, long now) {
         long uncertainty = settings.profile().clockUncertainty().toNanos() / 1_000;
-        return new PlannedWrite(decoded, operations, settings, storeTime(now) + uncertainty);
+        long latest = latestTime == 0
+                ? storeTime(now) + uncertainty
+                : Math.max(decoded.record().now(), latestTime + (now - latestTimeAt) / 1_000);
+        return new PlannedWrite(decoded, operations, settings, latest);
+    }
+
+    /** Takes a time in microseconds that the store's clock has not passed yet, or 0 if none is known. */
+    public void boundStoreTime(long micros, long now) {
+        latestTime = micros;
+        latestTimeAt = now;
     }
 
     /** Estimates the store's clock, which has advanced since the record was read. */

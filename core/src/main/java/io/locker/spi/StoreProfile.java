@@ -2,17 +2,26 @@ package io.locker.spi;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** The limitations of a store that a client must allow for. Instances are immutable. */
 public final class StoreProfile {
     /** A store with an exact clock or none, with cheap requests, and without a limit on the size of a record. */
-    public static final StoreProfile DEFAULT = new StoreProfile(Duration.ZERO, Duration.ZERO, Integer.MAX_VALUE);
+    public static final StoreProfile DEFAULT = new StoreProfile(Duration.ZERO, Duration.ZERO, Integer.MAX_VALUE, null);
 
     private final Duration clockUncertainty;
     private final Duration quietPollInterval;
     private final int maxRecordBytes;
+    private final @Nullable LongSupplier latestTime;
 
-    private StoreProfile(Duration clockUncertainty, Duration quietPollInterval, int maxRecordBytes) {
+    private StoreProfile(
+            Duration clockUncertainty,
+            Duration quietPollInterval,
+            int maxRecordBytes,
+            @Nullable LongSupplier latestTime) {
+        this.latestTime = latestTime;
         this.clockUncertainty = Objects.requireNonNull(clockUncertainty, "clockUncertainty");
         this.quietPollInterval = Objects.requireNonNull(quietPollInterval, "quietPollInterval");
         this.maxRecordBytes = maxRecordBytes;
@@ -25,7 +34,8 @@ public final class StoreProfile {
 
     /**
      * Returns how far {@link LockRecord#now} can be behind the store's clock, and {@link LockRecord#writtenAt} ahead of
-     * it. The client adds this to minimum hold times and to the lifetimes of values, so that neither ends early.
+     * it. The client adds this to minimum hold times and to the lifetimes of values, so that neither ends early, unless
+     * the store measures its {@link #latestTime}.
      *
      * @return the uncertainty; zero for an exact clock
      */
@@ -60,7 +70,7 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withClockUncertainty(Duration uncertainty) {
-        return new StoreProfile(uncertainty, quietPollInterval, maxRecordBytes);
+        return new StoreProfile(uncertainty, quietPollInterval, maxRecordBytes, latestTime);
     }
 
     /**
@@ -70,7 +80,7 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withQuietPollInterval(Duration interval) {
-        return new StoreProfile(clockUncertainty, interval, maxRecordBytes);
+        return new StoreProfile(clockUncertainty, interval, maxRecordBytes, latestTime);
     }
 
     /**
@@ -80,7 +90,28 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withMaxRecordBytes(int bytes) {
-        return new StoreProfile(clockUncertainty, quietPollInterval, bytes);
+        return new StoreProfile(clockUncertainty, quietPollInterval, bytes, latestTime);
+    }
+
+    /**
+     * Returns a time that the store's clock has not passed yet. The client asks after each response with a record, and
+     * counts minimum hold times and the lifetimes of values from the result. This method does not block.
+     *
+     * @return the time in microseconds, as in {@link LockRecord#now}; empty if the store does not measure it
+     */
+    public OptionalLong latestTime() {
+        return latestTime == null ? OptionalLong.empty() : OptionalLong.of(latestTime.getAsLong());
+    }
+
+    /**
+     * Returns a copy with a source of the {@link #latestTime}.
+     *
+     * @param micros the source; thread-safe, and neither blocks nor throws
+     * @return the copy
+     */
+    public StoreProfile withLatestTime(LongSupplier micros) {
+        return new StoreProfile(
+                clockUncertainty, quietPollInterval, maxRecordBytes, Objects.requireNonNull(micros, "micros"));
     }
 
     @Override

@@ -10,6 +10,8 @@ import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.statemachine.InboxRequest;
+import io.locker.statemachine.LockDocumentCodec;
+import io.locker.statemachine.UnreadableDataException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +53,24 @@ final class LockRecords {
         time.refresh(deadline);
         LockValue value = fetch(Keys.ofLock(name.value()), deadline).value();
         freeLocks.deleteExcess(deadline);
+        if (time.isBlurred() && mayJustHaveChanged(name, value)) {
+            time.sharpen(deadline);
+        }
         return value.toRecord(time.earliest());
+    }
+
+    /** Returns whether a minimum hold time or a value ends between the bounds of the server's time. */
+    private boolean mayJustHaveChanged(LockName name, LockValue value) {
+        String document = value.document();
+        try {
+            long end = document == null
+                    ? 0
+                    : LockDocumentCodec.decode(name, document, value.revision(), value.writtenAt())
+                            .nextChange();
+            return end > time.earliest() && end <= time.latest();
+        } catch (UnreadableDataException reportedByTheClient) {
+            return false;
+        }
     }
 
     LockRecord post(LockName name, List<String> requests, Set<String> wake) {
@@ -105,6 +124,9 @@ final class LockRecords {
         String key = Keys.ofLock(name.value());
         Deadline deadline = client.newDeadline();
         time.refresh(deadline);
+        if (change.revises) {
+            time.sharpen(deadline); // minimum hold times count from the upper bound
+        }
         KnownLock known = cache.get(key);
         for (boolean isCached = true; ; isCached = false) {
             LockValue next = change.apply.apply(known.value());

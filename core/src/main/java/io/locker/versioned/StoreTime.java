@@ -20,6 +20,9 @@ final class StoreTime {
 
     private static final long MAX_READING_AGE = 5_000_000_000L;
 
+    /** The age up to which drift moves each bound by at most 10 ms. */
+    private static final long SHARP_READING_AGE = 500_000_000L;
+
     /** The year 2112. A later time is an error, and would use up the revisions. */
     private static final long MAX_MICROS = 1L << 52;
 
@@ -53,6 +56,20 @@ final class StoreTime {
     /** Asks for the time unless the last reading is recent. */
     void refresh(Deadline deadline) {
         refreshSince(time.nanos() - MAX_READING_AGE, deadline);
+    }
+
+    /** Returns whether a new reading would narrow the bounds noticeably. That of a coarse clock does not. */
+    boolean isBlurred() {
+        return clock != null
+                && clock.resolution().toNanos() < MAX_READING_AGE / DRIFT
+                && time.nanos() - lastReading(clock).receivedAtNanos() > SHARP_READING_AGE;
+    }
+
+    /** Asks for the time if the bounds {@linkplain #isBlurred are blurred}. */
+    void sharpen(Deadline deadline) {
+        if (isBlurred()) {
+            refreshSince(time.nanos(), deadline);
+        }
     }
 
     /** Asks for the time unless a request that was sent since {@code nanos} has shown it. Returns whether one has. */

@@ -92,10 +92,11 @@ final class VersionedStoreAdapter implements StoreBackend {
 
     @Override
     public StoreProfile profile() {
-        return StoreProfile.DEFAULT
+        StoreProfile profile = StoreProfile.DEFAULT
                 .withClockUncertainty(time.uncertainty())
                 .withQuietPollInterval(QUIET_POLL)
                 .withMaxRecordBytes(client.store().maxValueBytes());
+        return time.exists() ? profile.withLatestTime(time::latest) : profile;
     }
 
     @Override
