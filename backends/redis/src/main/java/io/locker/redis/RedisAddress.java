@@ -1,6 +1,7 @@
 package io.locker.redis;
 
 import io.locker.internal.Authority;
+import io.locker.internal.BooleanText;
 import io.locker.internal.Credentials;
 import io.locker.internal.PasswordSource;
 import io.locker.internal.TlsOptions;
@@ -180,10 +181,8 @@ record RedisAddress(
     }
 
     private static boolean yesOrNo(String parameter, String text) {
-        if (!text.equals("true") && !text.equals("false")) {
-            throw new IllegalArgumentException(
-                    "The parameter must be true or false. parameter=" + parameter + " value=" + text);
-        }
-        return text.equals("true");
+        return BooleanText.parse(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "The parameter must be true or false. parameter=" + parameter + " value=" + text));
     }
 }

@@ -67,7 +67,7 @@ final class RedisAddressTest {
     @Test
     void allPartsAreRead() {
         RedisAddress location = of("rediss://app:p%40ss%3Aw+rd@db.example:6380/3?prefix=a.b:c/d&wait=2"
-                + "&waitTimeout=250&allowEviction=true&ca=/etc/ca.pem");
+                + "&waitTimeout=250&allowEviction=True&ca=/etc/ca.pem");
 
         assertThat(location.nodes()).containsExactly(new HostPort("db.example", 6380));
         assertThat(location.login().user()).isEqualTo("app");

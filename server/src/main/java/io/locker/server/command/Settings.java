@@ -1,6 +1,7 @@
 package io.locker.server.command;
 
 import io.locker.api.DurationText;
+import io.locker.internal.BooleanText;
 import io.locker.server.access.ConfigLineReader;
 import io.locker.spi.DurationParser;
 import io.locker.spi.NearestName;
@@ -179,11 +180,8 @@ final class Settings {
     }
 
     boolean isOn(Setting setting) {
-        return switch (required(setting)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw refuse(setting, "The value must be true or false.");
-        };
+        return BooleanText.parse(required(setting))
+                .orElseThrow(() -> refuse(setting, "The value must be true or false."));
     }
 
     /** Returns the exception for an invalid setting. */

@@ -1,5 +1,6 @@
 package io.locker.server.groups;
 
+import io.locker.internal.BooleanText;
 import io.locker.nis.rpc.NisAddress;
 import io.locker.spi.BackendUri;
 import java.time.Duration;
@@ -27,7 +28,9 @@ public record GroupDirectorySettings(BackendUri address, Set<String> groups) {
     public static GroupDirectorySettings parse(String address, Set<String> groups) {
         BackendUri uri = BackendUri.parse(address);
         GroupDirectorySettings source = new GroupDirectorySettings(uri, Set.copyOf(groups));
-        if (!source.directory().isProtected() && !"true".equals(uri.parameters().get(INSECURE))) {
+        if (!source.directory().isProtected()
+                && !BooleanText.parse(uri.parameters().getOrDefault(INSECURE, ""))
+                        .orElse(false)) {
             throw new IllegalArgumentException(
                     "This directory's responses could be forged on the network; use TLS or a replica on this machine,"
                             + " or set insecure=true. address=" + uri);

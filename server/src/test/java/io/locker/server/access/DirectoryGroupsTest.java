@@ -99,7 +99,13 @@ class DirectoryGroupsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ldaps://192.0.2.1/dc=a", "ldap://192.0.2.1/dc=a?ca=f", "nis://192.0.2.1/d?insecure=true"})
+    @ValueSource(
+            strings = {
+                "ldaps://192.0.2.1/dc=a",
+                "ldap://192.0.2.1/dc=a?ca=f",
+                "nis://192.0.2.1/d?insecure=true",
+                "nis://192.0.2.1/d?insecure=TRUE"
+            })
     void aRemoteDirectoryNeedsTlsOrAnExplicitOptOut(String address) {
         assertThat(AccessRules.parse("directory " + address + " writers # remark" + ALLOW)
                         .directories())

@@ -124,4 +124,15 @@ final class SettingsTest {
                 .isInstanceOf(SettingException.class)
                 .hasMessageContaining("setting=grcp-port where=\"" + file);
     }
+
+    @ParameterizedTest
+    @CsvSource({"TRUE, true", "True, true", "FALSE, false", "fAlse, false"})
+    void aBooleanMayHaveAnyLetterCase(String text, boolean expected, @TempDir Path root) throws IOException {
+        Path file = Files.writeString(root.resolve("locker.conf"), "log-holds=" + text);
+
+        Settings settings = Settings.read(List.of("--config", file.toString(), "--join=" + text), HOME);
+
+        assertThat(settings.isOn(Setting.LOG_HOLDS)).isEqualTo(expected);
+        assertThat(settings.isOn(Setting.JOIN)).isEqualTo(expected);
+    }
 }

@@ -1,6 +1,7 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.internal.Authority;
+import io.locker.internal.BooleanText;
 import io.locker.internal.PasswordSource;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.spi.BackendUri;
@@ -143,10 +144,9 @@ record PostgresAddress(
                 .map(options::withLookAgain)
                 .orElse(options);
         String listen = parameters.getOrDefault(LISTEN, "true");
-        if (!listen.equals("true") && !listen.equals("false")) {
-            throw new IllegalArgumentException("The parameter 'listen' must be true or false. listen=" + listen);
-        }
-        return options.withListening(listen.equals("true"));
+        return options.withListening(BooleanText.parse(listen)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "The parameter 'listen' must be true or false. listen=" + listen)));
     }
 
     private static int number(Map<String, String> parameters, String name, int unlessSet, int most) {

@@ -105,7 +105,7 @@ final class PostgresExaminer {
 
     /** An expired certificate stops only a client that verifies it. */
     private static boolean verifiesServer(Map<String, String> settings) {
-        boolean byDefault = List.of("", "true").contains(settings.getOrDefault("ssl", "false"));
+        boolean byDefault = settings.getOrDefault("ssl", "false").matches("(?i)|true");
         return settings.getOrDefault("sslmode", byDefault ? "verify-full" : "").startsWith("verify-");
     }
 

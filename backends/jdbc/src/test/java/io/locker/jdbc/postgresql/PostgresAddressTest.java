@@ -62,7 +62,7 @@ final class PostgresAddressTest {
     @Test
     void lockersOwnParametersAreParsed() {
         PostgresAddress address =
-                address("postgresql://db/app?schema=locks_2&lookAgain=250ms&listen=false&connections=8");
+                address("postgresql://db/app?schema=locks_2&lookAgain=250ms&listen=FALSE&connections=8");
 
         assertThat(address.options()).isEqualTo(new PostgresOptions("locks_2", Duration.ofMillis(250), false));
         assertThat(address.connections()).isEqualTo(8);
