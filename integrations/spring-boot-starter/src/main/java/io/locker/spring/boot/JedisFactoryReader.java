@@ -1,6 +1,7 @@
 package io.locker.spring.boot;
 
 import io.locker.redis.RedisOptions;
+import java.security.NoSuchAlgorithmException;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -8,7 +9,6 @@ import javax.net.ssl.SSLParameters;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 import org.springframework.data.redis.connection.RedisConfiguration;
@@ -57,7 +57,11 @@ final class JedisFactoryReader {
         }
         if (Boolean.TRUE.equals(
                 properties.bind("spring.data.redis.ssl.enabled", Boolean.class).orElse(false))) {
-            return SslBundle.systemDefault().createSslContext();
+            try {
+                return SSLContext.getDefault();
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("The JVM's TLS settings are unusable; check javax.net.ssl.*.", e);
+            }
         }
         throw new IllegalStateException("locker.use=redis cannot use the SSLSocketFactory of a JedisConnectionFactory;"
                 + " set spring.data.redis.ssl.bundle, or set locker.at instead.");

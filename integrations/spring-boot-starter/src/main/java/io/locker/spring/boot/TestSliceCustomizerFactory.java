@@ -7,6 +7,7 @@ import io.locker.spring.LockedPostProcessor;
 import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -39,6 +40,7 @@ final class TestSliceCustomizerFactory implements ContextCustomizerFactory {
         }
     }
 
+    /** No bean has an instance supplier, for which Spring's AOT engine could not generate code. */
     private static void addIfSlice(GenericApplicationContext context, ConfigurableListableBeanFactory beans) {
         Environment environment = context.getEnvironment();
         if (environment.getProperty(EnableAutoConfiguration.ENABLED_OVERRIDE_PROPERTY, Boolean.class, true)
@@ -46,12 +48,15 @@ final class TestSliceCustomizerFactory implements ContextCustomizerFactory {
                 || has(beans, LockedPostProcessor.class)) {
             return;
         }
-        context.registerBean(LockedPostProcessor.class, () -> new LockedPostProcessor(beans, environment));
+        context.registerBean(LockedPostProcessor.class);
         if (!has(beans, CurrentHolds.class)) {
-            context.registerBean(CurrentHolds.class, CurrentHolds::new);
+            context.registerBean(CurrentHolds.class);
         }
         if (!has(beans, Locker.class)) {
-            context.registerBean(Locker.class, () -> Locker.open("memory:"), bean -> bean.setLazyInit(true));
+            RootBeanDefinition locker = new RootBeanDefinition(TestSliceCustomizerFactory.class);
+            locker.setFactoryMethodName("lockerInMemory");
+            locker.setLazyInit(true);
+            context.registerBeanDefinition(Locker.class.getName(), locker);
         }
         if (ClassUtils.isPresent(
                 "org.springframework.web.servlet.config.annotation.WebMvcConfigurer", context.getClassLoader())) {
@@ -61,6 +66,10 @@ final class TestSliceCustomizerFactory implements ContextCustomizerFactory {
                 "org.springframework.web.reactive.config.WebFluxConfigurer", context.getClassLoader())) {
             context.registerBean(HoldParameters.WebFluxResolver.class);
         }
+    }
+
+    static Locker lockerInMemory() {
+        return Locker.open("memory:");
     }
 
     private static boolean has(ListableBeanFactory beans, Class<?> type) {
