@@ -244,6 +244,16 @@
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>
+      <artifactId>locker-dynamodb</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.locker</groupId>
+      <artifactId>locker-kubernetes</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.locker</groupId>
       <artifactId>locker-test</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

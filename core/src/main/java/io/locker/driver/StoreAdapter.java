@@ -85,6 +85,13 @@ final class StoreAdapter implements BackendAdapter {
         poller = new BatchPoller(client, store);
         closeProgressAt = client.time().nanos();
         sweep = new DeadSessionCleanup(this, store);
+        lockSettings = settingsFor(store);
+        idleDrivers = new IdleDrivers(client, lockSettings.pace().keep());
+        suspender = new IdleStoreSuspender(client, store, this::hasSessions);
+        suspender.markUsed(); // opening the store may have connected it
+    }
+
+    private static StoreLockSettings settingsFor(StoreBackend store) {
         StateMachineLimits limits = StateMachineLimits.defaults();
         int room = store.capabilities().maxDocument() / CLAIM_SIZE;
         int waiting = Math.max(1, Math.min(limits.lock().waiting(), room / 2));
@@ -95,10 +102,7 @@ final class StoreAdapter implements BackendAdapter {
                                 Math.min(limits.lock().claims(), Math.max(2, room)),
                                 store.capabilities().maxDocument())))
                 .with(store.profile());
-        lockSettings = store.capabilities().has(Capability.PUSH) ? woken : woken.withoutWakeUps();
-        idleDrivers = new IdleDrivers(client, lockSettings.pace().keep());
-        suspender = new IdleStoreSuspender(client, store, this::hasSessions);
-        suspender.markUsed(); // opening the store may have connected it
+        return store.capabilities().has(Capability.PUSH) ? woken : woken.withoutWakeUps();
     }
 
     ClientContext client() {
@@ -213,7 +217,7 @@ final class StoreAdapter implements BackendAdapter {
         }
         if (request instanceof BackendRequest.OpenSession open) {
             store.sessions().open(open.session(), listener);
-            lockSettings = lockSettings.with(store.profile());
+            lockSettings = settingsFor(store); // a store that connects late knows its limits only now
             return new BackendResponse.Alive(true);
         }
         store.sessions().close(((BackendRequest.CloseSession) request).session());

@@ -21,10 +21,6 @@ final class ApplicationMongo {
 
     static Supplier<StoreBackend> opener(
             ConfigurableListableBeanFactory beans, LockerProperties properties, Duration requestTimeout) {
-        if (!properties.failFast()) {
-            throw new IllegalStateException(
-                    "locker.fail-fast=false does not work with MongoDB; increase locker.startup-timeout instead.");
-        }
         if (!ClassUtils.isPresent("com.mongodb.client.MongoClient", beans.getBeanClassLoader())) {
             throw new IllegalStateException("locker.use=mongo needs MongoDB's synchronous driver; add"
                     + " spring-boot-starter-data-mongodb or org.mongodb:mongodb-driver-sync.");

@@ -12,6 +12,7 @@ import io.locker.spi.StoreSessions;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -30,9 +31,7 @@ import org.springframework.aop.support.AopUtils;
 final class LazyStore {
     private static final Logger LOG = System.getLogger(LazyStore.class.getName());
 
-    /**
-     * What SQL servers and Redis offer in every configuration. The client reads this once, before the store is open.
-     */
+    /** What the client assumes of a store that is down. It adopts the real limits with its first session. */
     private static final Capabilities ASSUMED = new Capabilities(
             Set.of(Capability.FENCED, Capability.FIFO, Capability.SHARED, Capability.STORE_TIME),
             Duration.ofMillis(500),
@@ -56,8 +55,7 @@ final class LazyStore {
         this.options = options;
         this.contextStopped = contextStopped;
         capabilities = first == null ? ASSUMED : first.capabilities();
-        // PostgreSQL and Redis have global revisions.
-        hasGlobalRevisions = first == null ? ApplicationDatabase.hasOnlyPostgresDriver() : first.hasGlobalRevisions();
+        hasGlobalRevisions = first != null && first.hasGlobalRevisions();
         attempt = first == null ? notOpen() : CompletableFuture.completedFuture(first);
     }
 
@@ -97,9 +95,9 @@ final class LazyStore {
 
     private @Nullable Object invoke(MethodInvocation call) throws Throwable {
         return switch (call.getMethod().getName()) {
-            case "capabilities" -> capabilities;
+            case "capabilities" -> ifOpen().map(StoreBackend::capabilities).orElse(capabilities);
             case "hasGlobalRevisions" -> hasGlobalRevisions;
-            case "profile" -> profile();
+            case "profile" -> ifOpen().map(StoreBackend::profile).orElse(StoreProfile.DEFAULT);
             case "recoversFromOutages" -> true;
             case "sessions" -> sessions;
             case "toString" -> toString();
@@ -115,10 +113,9 @@ final class LazyStore {
         };
     }
 
-    /** The client asks again when it has opened a session, and so has opened the store. */
-    private StoreProfile profile() {
+    private Optional<StoreBackend> ifOpen() {
         CompletableFuture<StoreBackend> last = lastAttempt(false);
-        return last.isDone() && !last.isCompletedExceptionally() ? last.join().profile() : StoreProfile.DEFAULT;
+        return last.isDone() && !last.isCompletedExceptionally() ? Optional.of(last.join()) : Optional.empty();
     }
 
     /** Not every store closes all its connections when it is suspended, so a stopped context closes the store. */

@@ -3,9 +3,11 @@ package io.locker.spring.boot;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.BackendProviderLookup;
 import io.locker.jdbc.mysql.MysqlBackendProvider;
 import io.locker.jdbc.portable.JdbcBackendProvider;
 import io.locker.jdbc.postgresql.PostgresBackendProvider;
+import io.locker.mongodb.MongoBackendProvider;
 import io.locker.redis.RedisBackendProvider;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
@@ -15,7 +17,9 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -85,11 +89,7 @@ record LockerFactory(
         Supplier<Locker> plain =
                 () -> retrying(() -> Locker.open(address, options), properties.startupTimeout(), options.time());
         try {
-            return ServiceLoader.load(BackendProvider.class, Locker.class.getClassLoader()).stream()
-                    .filter(each -> REOPENABLE.matcher(each.type().getName()).matches())
-                    .map(ServiceLoader.Provider::get)
-                    .filter(each -> each.schemes().contains(uri.scheme()))
-                    .findFirst()
+            return reopenableProviderOf(uri)
                     .map(provider -> openStore(opener(provider, uri)))
                     .orElseGet(plain);
         } catch (IncompatibleClassChangeError unsupportedLibrary) {
@@ -132,18 +132,29 @@ record LockerFactory(
                 missing);
     }
 
+    private static Optional<BackendProvider> reopenableProviderOf(BackendUri uri) {
+        return ServiceLoader.load(BackendProvider.class, Locker.class.getClassLoader()).stream()
+                .filter(each -> REOPENABLE.matcher(each.type().getName()).matches())
+                .map(ServiceLoader.Provider::get)
+                .filter(each -> each.schemes().contains(uri.scheme()))
+                .findFirst();
+    }
+
     private static BackendProvider lazyProviderOf(BackendUri uri) {
+        if (Set.of("dynamodb", "kubernetes").contains(uri.scheme())) {
+            return BackendProviderLookup.forScheme(uri); // the application adds these, and the error names them
+        }
         return Stream.of(
                         new PostgresBackendProvider(),
                         new MysqlBackendProvider(),
                         new JdbcBackendProvider(),
+                        new MongoBackendProvider(),
                         new RedisBackendProvider())
                 .filter(each -> each.schemes().contains(uri.scheme()))
                 .findAny()
                 .orElseThrow(() -> new IllegalStateException(
-                        "locker.fail-fast=false requires an SQL database or Redis; increase locker.startup-timeout"
-                                + " instead. scheme="
-                                + uri.scheme()));
+                        "locker.fail-fast=false requires an SQL database, Redis, MongoDB, DynamoDB or Kubernetes;"
+                                + " increase locker.startup-timeout instead. scheme=" + uri.scheme()));
     }
 
     private Supplier<StoreBackend> opener(BackendProvider provider, BackendUri uri) {

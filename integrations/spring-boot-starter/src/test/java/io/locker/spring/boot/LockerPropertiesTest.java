@@ -167,7 +167,7 @@ class LockerPropertiesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mongodb", "dynamodb", "kubernetes"})
+    @ValueSource(strings = {"etcd", "kafka"})
     void aBackendThatCannotOpenLaterRefusesToTry(String scheme) {
         runner.withPropertyValues("locker.at=" + scheme + "://127.0.0.1:1/shop", "locker.fail-fast=false")
                 .run(context -> assertThat(context)

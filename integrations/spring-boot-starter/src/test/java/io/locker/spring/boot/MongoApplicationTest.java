@@ -81,10 +81,7 @@ class MongoApplicationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "locker.enabled=true, needs one MongoClient bean",
-        "locker.options.listen=false, accepts only database",
-        "locker.fail-fast=false, increase locker.startup-timeout"
+    @CsvSource({"locker.enabled=true, needs one MongoClient bean", "locker.options.listen=false, accepts only database"
     })
     void anUnusableSetUpStopsTheStart(String property, String advice) {
         runner.withPropertyValues(property)
