@@ -25,6 +25,10 @@
       <artifactId>locker-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.locker</groupId>
       <artifactId>locker-test-support</artifactId>
       <scope>test</scope>

@@ -1,14 +1,13 @@
 package io.locker.benchmarks.lab;
 
+import io.locker.ui.text.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** The figures of one run: tables for people as they come, and everything as JSON in the end. */
 public final class Report {
@@ -18,7 +17,7 @@ public final class Report {
     private final String name;
     private final PrintStream out;
     private final List<String> notes = new ArrayList<>();
-    private final Map<String, Object> raw = new LinkedHashMap<>();
+    private final JsonObject raw = new JsonObject();
 
     public Report(String name, PrintStream out) {
         this.name = name;
@@ -63,7 +62,7 @@ public final class Report {
         raw.put("notes", notes);
         Files.createDirectories(directory);
         Path file = directory.resolve(name + ".json");
-        Files.writeString(file, Json.write(raw) + "\n");
+        Files.writeString(file, raw + "\n");
         out.println("All figures: " + file);
     }
 

@@ -30,6 +30,7 @@ final class Installation {
             "sqlite-jdbc",
             "/org/postgresql/",
             "/info/picocli/",
+            "/jackson/core/jackson-core/",
             "locker-core",
             "locker-guards",
             "locker-jdbc",
