@@ -51,6 +51,22 @@
         <artifactId>micrometer-observation</artifactId>
         <version>${micrometer.version}</version>
       </dependency>
+      <!-- Without native code, which would change the transport of other clients. -->
+      <dependency>
+        <groupId>org.apache.zookeeper</groupId>
+        <artifactId>zookeeper</artifactId>
+        <version>${zookeeper.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-boringssl-static</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-transport-native-epoll</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -98,6 +114,10 @@
     <dependency>
       <groupId>io.locker</groupId>
       <artifactId>locker-mongodb</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.locker</groupId>
+      <artifactId>locker-ui</artifactId>
     </dependency>
     <dependency>
       <groupId>io.locker</groupId>

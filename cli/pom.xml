@@ -33,6 +33,72 @@
     <drivers.groups>com.h2database</drivers.groups>
   </properties>
 
+  <!-- The command leaves out what it does not use. A library must not, because an application may use it. -->
+  <dependencyManagement>
+    <dependencies>
+      <!-- Without the codecs, which are native code: nothing of Locker's is compressed by Kafka. -->
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>at.yawk.lz4</groupId>
+            <artifactId>lz4-java</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.xerial.snappy</groupId>
+            <artifactId>snappy-java</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.rabbitmq</groupId>
+        <artifactId>amqp-client</artifactId>
+        <version>${amqp-client.version}</version>
+        <exclusions>
+          <!-- Another way to send and receive, which is not taken. -->
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- Without native code. -->
+      <dependency>
+        <groupId>org.apache.zookeeper</groupId>
+        <artifactId>zookeeper</artifactId>
+        <version>${zookeeper.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-boringssl-static</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-transport-native-epoll</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${pgjdbc.version}</version>
+        <exclusions>
+          <!-- Annotations only. -->
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.locker</groupId>
@@ -172,6 +238,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- With TLS, ZooKeeper's client asks these classes whether there is native code. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -283,7 +355,7 @@
               <mainClass>io.locker.cli.Main</mainClass>
             </manifest>
             <manifestEntries>
-              <Class-Path>lib/locker-core-${project.version}.jar lib/locker-jdbc-${project.version}.jar lib/locker-guards-${project.version}.jar lib/locker-ui-${project.version}.jar lib/locker-kafka-${project.version}.jar lib/locker-nis-${project.version}.jar lib/locker-rabbitmq-${project.version}.jar lib/locker-zookeeper-${project.version}.jar lib/locker-etcd-${project.version}.jar lib/locker-redis-${project.version}.jar lib/locker-remote-${project.version}.jar lib/locker-kubernetes-${project.version}.jar lib/locker-mongodb-${project.version}.jar lib/sqlite-jdbc-${sqlite.version}.jar lib/postgresql-${pgjdbc.version}.jar lib/picocli-${picocli.version}.jar</Class-Path>
+              <Class-Path>lib/locker-core-${project.version}.jar lib/locker-jdbc-${project.version}.jar lib/locker-guards-${project.version}.jar lib/locker-ui-${project.version}.jar lib/locker-kafka-${project.version}.jar lib/locker-nis-${project.version}.jar lib/locker-rabbitmq-${project.version}.jar lib/locker-zookeeper-${project.version}.jar lib/locker-etcd-${project.version}.jar lib/locker-redis-${project.version}.jar lib/locker-remote-${project.version}.jar lib/locker-kubernetes-${project.version}.jar lib/locker-mongodb-${project.version}.jar lib/sqlite-jdbc-${sqlite.version}.jar lib/postgresql-${pgjdbc.version}.jar lib/picocli-${picocli.version}.jar lib/jackson-core-${jackson.version}.jar</Class-Path>
               <!-- SQLite's library is loaded without a warning on Java 24 and later. -->
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
             </manifestEntries>

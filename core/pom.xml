@@ -53,35 +53,6 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- module: the targets of qualified exports are built later. exports: packages that are exported to
-                 Locker's own modules name types of other internal packages. -->
-            <arg>-Xlint:-module,-exports</arg>
-          </compilerArgs>
-        </configuration>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <compilerArgs combine.children="append">
-                <!-- Kotlin's library stays on the class path, so that the module does not require it. -->
-                <arg>--add-reads=io.locker.core=ALL-UNNAMED</arg>
-              </compilerArgs>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The tests also run on the class path. -->
-            <id>default-testCompile</id>
-            <configuration>
-              <useModulePath>false</useModulePath>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
@@ -115,9 +86,14 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
-              <!-- The plugin would also document the packages of qualified exports. -->
-              <excludePackageNames>*.driver,*.election,*.internal,*.memory,*.merging,*.protocol,*.replica,*.statemachine,*.tableclient</excludePackageNames>
-              <additionalOptions>--add-reads io.locker.core=ALL-UNNAMED</additionalOptions>
+              <!-- The other packages are internal. -->
+              <sourceFileIncludes>
+                <include>io/locker/*.java</include>
+                <include>io/locker/api/*.java</include>
+                <include>io/locker/service/*.java</include>
+                <include>io/locker/spi/*.java</include>
+                <include>io/locker/versioned/*.java</include>
+              </sourceFileIncludes>
             </configuration>
           </plugin>
         </plugins>

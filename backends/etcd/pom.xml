@@ -41,10 +41,6 @@
       <artifactId>grpc-protobuf</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
       <!-- For etcd's JSON gateway. gRPC brings it anyway. -->
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>

@@ -33,10 +33,6 @@
     </dependency>
     <!-- Where the client of RabbitMQ says what went wrong. Nobody hears it unless the program has a log for it. -->
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.locker</groupId>
       <artifactId>locker-test-support</artifactId>
       <scope>test</scope>

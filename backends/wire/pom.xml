@@ -34,10 +34,6 @@
       <artifactId>grpc-stub</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.locker</groupId>
       <artifactId>locker-test-support</artifactId>
       <scope>test</scope>

@@ -33,12 +33,6 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
-    <!-- With TLS, the client asks these classes whether there is native code. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
-      <scope>runtime</scope>
-    </dependency>
     <!-- Annotations of the client's classes, which javac wants to see. -->
     <dependency>
       <groupId>com.github.spotbugs</groupId>

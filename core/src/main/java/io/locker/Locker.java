@@ -55,10 +55,6 @@ import java.util.stream.IntStream;
  * two or three daemon threads, and the connections of its backend. All methods may be called from any thread.
  */
 public final class Locker implements AutoCloseable {
-    static {
-        ClassPathAccess.grant();
-    }
-
     private final LockClient client;
 
     private Locker(LockClient client) {

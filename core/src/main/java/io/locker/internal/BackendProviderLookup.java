@@ -63,7 +63,11 @@ public final class BackendProviderLookup {
      */
     public static Optional<BackendProvider> find(String scheme) {
         Optional<BackendProvider> declared = find(scheme, declaredProviders());
-        return declared.isPresent() ? declared : find(scheme, ownProviders());
+        if (declared.isPresent()) {
+            return declared;
+        }
+        Optional<BackendProvider> own = find(scheme, ownProviders());
+        return own.isPresent() ? own : find(scheme, UnresolvedBackends.providers());
     }
 
     private static Optional<BackendProvider> find(String scheme, Iterable<BackendProvider> providers) {

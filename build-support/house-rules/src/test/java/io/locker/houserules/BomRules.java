@@ -1,14 +1,16 @@
 package io.locker.houserules;
 
+import static io.locker.houserules.Poms.child;
+import static io.locker.houserules.Poms.elements;
+import static io.locker.houserules.Poms.read;
+
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import javax.xml.parsers.DocumentBuilderFactory;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
 
 /** The rule that the BOM, which has no parent to inherit from, names each published module at the common version. */
 final class BomRules {
@@ -40,37 +42,15 @@ final class BomRules {
         if (!named.equals(published)) {
             breaches.add(repository.breach(bom, 1, "names " + named + ", published are " + published));
         }
+        for (String tag : List.of("parent", "exclusion", "scope")) {
+            if (!elements(listing.getDocumentElement(), tag).isEmpty()) {
+                breaches.add(repository.breach(bom, 1, "would pass its <" + tag + "> on to applications"));
+            }
+        }
         String version = child(top.getDocumentElement(), "version");
         if (!child(listing.getDocumentElement(), "version").equals(version)) {
             breaches.add(repository.breach(bom, 1, "has not the version " + version));
         }
         return breaches;
-    }
-
-    private static Document read(Path file) {
-        try {
-            return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file.toFile());
-        } catch (Exception e) {
-            throw new IllegalStateException("The POM cannot be read. file=" + file, e);
-        }
-    }
-
-    private static List<Element> elements(Element from, String name) {
-        NodeList nodes = from.getElementsByTagName(name);
-        List<Element> found = new ArrayList<>();
-        for (int at = 0; at < nodes.getLength(); at++) {
-            found.add((Element) nodes.item(at));
-        }
-        return found;
-    }
-
-    private static String child(Element parent, String name) {
-        for (Element element : elements(parent, name)) {
-            if (parent.equals(element.getParentNode())) {
-                return element.getTextContent().strip();
-            }
-        }
-        throw new IllegalStateException(
-                "The element has no such child. element=" + parent.getTagName() + " child=" + name);
     }
 }

@@ -26,7 +26,7 @@ class HouseRulesCanaryTest {
     private Path directory;
 
     static Stream<Arguments> canaries() {
-        return Stream.concat(Stream.concat(sources(), testsWithoutATier()), documents());
+        return Stream.of(sources(), testsWithoutATier(), poms(), documents()).flatMap(each -> each);
     }
 
     private static Stream<Arguments> testsWithoutATier() {
@@ -44,6 +44,18 @@ class HouseRulesCanaryTest {
                 arguments(rule, "other/src/test/java/ATest.java", "class ATest" + body, "is in a project that"));
     }
 
+    private static Stream<Arguments> poms() {
+        String rule = "libraries leave applications alone";
+        String list = "<dependencies><dependency><groupId>%s</groupId>%s</dependency></dependencies>";
+        String excluding = list.formatted("a", "<exclusions><exclusion/></exclusions>");
+        String managed = "<dependencyManagement>" + excluding + "</dependencyManagement>" + list.formatted("a", "");
+        String pom = "<project>%s</project>";
+        return Stream.of(
+                arguments(rule, "core/pom.xml", pom.formatted(excluding), "excludes dependencies of a"),
+                arguments(rule, "core/pom.xml", pom.formatted(managed), "excludes dependencies of a"),
+                arguments(rule, "core/pom.xml", pom.formatted(list.formatted("io.netty", "")), "version of io.netty"));
+    }
+
     private static Stream<Arguments> sources() {
         String type = "package io.locker;\n\nfinal class Canary {\n%s}\n";
         String longMethod = "    void lines() {\n" + "        lines();\n".repeat(61) + "    }\n";
@@ -57,11 +69,6 @@ class HouseRulesCanaryTest {
                         MAIN + "A.java",
                         type.formatted("    void six(int a, int b, int c, int d, int e, int f) {}\n"),
                         "more than 5 parameters"),
-                arguments(
-                        "the core exports what is imported",
-                        "guards/src/main/java/A.java",
-                        "import io.locker.hold.B;\n",
-                        "does not export to io.locker.guards"),
                 arguments("packages are null-marked", MAIN + "A.java", "", "@NullMarked"),
                 arguments(
                         "the machine has no floating point",
@@ -151,9 +158,6 @@ class HouseRulesCanaryTest {
     void theRuleRefusesTheCanary(String rule, String file, String content, String expected) throws IOException {
         plant("pom.xml", "<project><version>1</version><modules><module>core</module></modules></project>");
         plant("build-support/bom/pom.xml", "<project><version>1</version></project>");
-        plant("core/src/main/java/module-info.java", "module core { exports io.locker.hold to io.locker.ui; }");
-        plant(MAIN + "hold/B.java", "");
-        plant("guards/pom.xml", "<module.name>io.locker.guards</module.name>");
         plant(file, content);
         assertThat(Objects.requireNonNull(HouseRules.ALL.get(rule)).breaches(new Repository(directory)))
                 .anyMatch(breach -> breach.contains(expected));

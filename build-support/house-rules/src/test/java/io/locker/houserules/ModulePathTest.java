@@ -61,8 +61,7 @@ class ModulePathTest {
                 jarOf(PostgresOptions.class, "io.locker.jdbc"),
                 jarOf(TestLocker.class, "io.locker.test"),
                 jarOf(Class.forName("org.sqlite.JDBC"), "org.xerial.sqlitejdbc"));
-        program = directory.resolve("program").toString();
-        assertThat(compile("program", PROGRAM)).isEmpty();
+        program = compile("program", DECLARATION, PROGRAM);
     }
 
     @Test
@@ -90,9 +89,57 @@ class ModulePathTest {
     }
 
     @Test
-    void aModuleCannotCompileAgainstAnInternalPackage() throws IOException {
-        assertThat(compile("internal", "package app; class Main { io.locker.statemachine.LockState state; }"))
-                .contains("compiler.err.package.not.visible: io.locker.statemachine");
+    void aModuleNeedsToRequireOnlyItsBackend() throws IOException {
+        String app = compile("backend-only", "module app { requires io.locker.jdbc; requires java.sql; }", PROGRAM);
+
+        assertThat(run("-p", join(app, core, others), "-m", "app/app.Main", "file:required"))
+                .contains("done in module io.locker.core");
+    }
+
+    @Test
+    void aBackendOnTheClassPathCanRunBeforeTheCore() throws IOException {
+        String app = compile("backend-first", "module app { requires io.locker.jdbc; }", """
+                package app;
+
+                import io.locker.spi.*;
+
+                public class Main {
+                    public static void main(String[] unused) {
+                        var request = new BackendProvider.OpenRequest(
+                                BackendUri.parse("file:first"), java.time.Duration.ofMinutes(1), TimeSource.system());
+                        new io.locker.jdbc.file.FileBackendProvider().open(request).close();
+                        System.out.println("done in " + BackendUri.class.getModule());
+                    }
+                }
+                """);
+
+        assertThat(run("-p", core, "--add-modules", "io.locker.core", "-cp", join(app, others), "app.Main"))
+                .contains("done in module io.locker.core");
+    }
+
+    @Test
+    void aBackendModuleThatNobodyRequiresIsFound() throws IOException {
+        String declaration =
+                "module own { requires io.locker.core; provides io.locker.spi.BackendProvider with own.Main; }";
+        String backend = compile("own", declaration, """
+                package own;
+
+                import io.locker.spi.*;
+
+                public class Main implements BackendProvider {
+                    public java.util.Set<String> schemes() {
+                        return java.util.Set.of("own");
+                    }
+
+                    public Backend open(OpenRequest request) {
+                        return new io.locker.memory.MemoryBackendProvider().open(new OpenRequest(
+                                BackendUri.parse("memory:"), java.time.Duration.ofMinutes(1), request.time()));
+                    }
+                }
+                """);
+
+        assertThat(run("-p", join(program, core, others, backend), "-m", "app/app.Main", "own:a", "own:b"))
+                .contains("done in module io.locker.core");
     }
 
     /** Returns the jar of a class. Before Maven has packaged a module, its classes are packed here. */
@@ -108,13 +155,14 @@ class ModulePathTest {
         return jar;
     }
 
-    /** Compiles a module with one class, and returns the compiler's messages. */
-    private String compile(String name, String source) throws IOException {
+    /** Compiles a module with one class, and returns its directory. */
+    private String compile(String name, String module, String source) throws IOException {
         Path classes = Files.createDirectory(directory.resolve(name));
-        Path declaration = Files.writeString(classes.resolve("module-info.java"), DECLARATION);
+        Path declaration = Files.writeString(classes.resolve("module-info.java"), module);
         Path main = Files.writeString(classes.resolve("Main.java"), source);
-        return tool(
-                "javac", "-XDrawDiagnostics", "-p", core, "-d", classes.toString(), "" + declaration, main.toString());
+        assertThat(tool("javac", "-p", join(core, others), "-d", "" + classes, "" + declaration, "" + main))
+                .isEmpty();
+        return classes.toString();
     }
 
     private static String tool(String name, String... arguments) {
