@@ -9,10 +9,12 @@ import io.locker.testkit.server.TestServers;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loads the keys that each release wrote into a server, and opens it. */
+@Tag("ci")
 class RedisReleasedDataTest {
 
     @ParameterizedTest

@@ -14,7 +14,7 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The suite on a virtual clock. Its three tests that sleep by themselves are replaced, or run only on Redis. */
+/** The suite on a virtual clock. Its three tests that sleep by themselves are replaced, or run only on stores. */
 class ShedLockSuiteInMemoryTest extends ShedLockSuite {
     private final VirtualTime time = new VirtualTime();
 

@@ -39,7 +39,7 @@ class VersionedStoresTest {
             .withConfiguration(AutoConfigurations.of(LockerAutoConfiguration.class))
             .withBean(Job.class);
 
-    static class Job {
+    public static class Job {
         @Locked("versioned")
         public boolean whileLocked(BooleanSupplier check) {
             return check.getAsBoolean();
