@@ -36,6 +36,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -320,7 +321,8 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
-     * Lists one page of the locks that have a holder, a waiter or an attached value.
+     * Lists one page of the locks that have a holder, a waiter or an attached value. A page that continues the previous
+     * one may be as old as the first page.
      *
      * @param prefix the prefix of the names; empty for all names
      * @param after the name after which the page starts; empty for the first page
@@ -355,6 +357,19 @@ public final class Locker implements AutoCloseable {
      */
     public List<LockStatus> statusOf(List<LockName> names) {
         return client.statusOf(List.copyOf(Objects.requireNonNull(names, "names")));
+    }
+
+    /**
+     * Reports the {@linkplain #statusOf status} of all locks that {@link #names} would list, and reads each of them
+     * only once unless it has a dead session. The result is not an atomic snapshot, and a lock may have become free
+     * meanwhile. Each request blocks for at most the request timeout.
+     *
+     * @param prefix the prefix of the names; empty for all names
+     * @param action receives the locks in the order of their names, on the caller's thread
+     * @throws BackendUnavailableException if the locks could not be read; a retry is safe, and starts at the first lock
+     */
+    public void forEachStatus(String prefix, Consumer<LockStatus> action) {
+        client.forEachStatus(Objects.requireNonNull(prefix, "prefix"), Objects.requireNonNull(action, "action"));
     }
 
     /**

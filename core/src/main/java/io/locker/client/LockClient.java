@@ -42,6 +42,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -288,6 +289,15 @@ public final class LockClient implements AutoCloseable {
     public List<LockStatus> statusOf(List<LockName> names) {
         context.requireOpen();
         return router.any().statusOf(names, backend::inspect);
+    }
+
+    /** Passes the status of each lock with a prefix to an action, in the order of their names. */
+    public void forEachStatus(String prefix, Consumer<LockStatus> action) {
+        UnicodeValidation.whole("prefix", prefix);
+        context.requireOpen();
+        if (!router.any().listWithStatus(prefix, action)) {
+            StatusListing.forEach(this, context.threads().workers(), prefix, action);
+        }
     }
 
     /** Ends idle sessions, and returns whether the client has closed its connections to a store. */

@@ -11,6 +11,7 @@ import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -62,6 +63,11 @@ public interface BackendAdapter {
     /** Returns several locks with the liveness of their sessions, which is unknown unless the backend can tell. */
     default List<LockStatus> statusOf(List<LockName> names, Function<LockName, LockInfo> inspectOne) {
         return LivenessCheck.assuming(Liveness.UNKNOWN, inspectAll(names, inspectOne));
+    }
+
+    /** Passes the locks with a prefix to an action in order, or returns false if the backend lists only names. */
+    default boolean listWithStatus(String prefix, Consumer<LockStatus> action) {
+        return false;
     }
 
     /**

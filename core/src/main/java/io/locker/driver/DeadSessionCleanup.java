@@ -3,6 +3,8 @@ package io.locker.driver;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.protocol.DecodedRecord;
+import io.locker.spi.LockRecord;
+import io.locker.spi.RecordListing;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.UnreadableDataException;
@@ -21,6 +23,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +82,7 @@ final class DeadSessionCleanup {
     private void clearInspected(LockName name) {
         try {
             unchecked.remove(name);
-            clearSample(List.of(name).iterator());
+            clearSample(List.of(name).iterator(), store::read);
             clearUnchecked();
         } catch (LockException | UnreadableDataException e) {
             // A read-only user can still inspect locks. Other operations report the store's failures.
@@ -136,9 +139,7 @@ final class DeadSessionCleanup {
         boolean found = false;
         try {
             clearUnchecked(); // No further inspection may follow a listing.
-            List<LockName> page = store.names("", after, PAGE);
-            after = page.size() < PAGE ? "" : page.get(page.size() - 1).value();
-            found = clear(page);
+            found = store.listing().map(this::clearNextSample).orElseGet(this::clearNextPage);
         } catch (LockException | UnreadableDataException e) {
             after = "";
         } catch (RuntimeException | Error e) {
@@ -148,26 +149,41 @@ final class DeadSessionCleanup {
         again(found ? NO_PAUSE : PAUSE);
     }
 
+    private boolean clearNextSample(RecordListing listing) {
+        Map<LockName, LockRecord> sample = listing.nextSample();
+        return clear(List.copyOf(sample.keySet()), name -> Objects.requireNonNull(sample.get(name)));
+    }
+
+    private boolean clearNextPage() {
+        List<LockName> page = store.names("", after, PAGE);
+        after = page.size() < PAGE ? "" : page.get(page.size() - 1).value();
+        return clear(page);
+    }
+
     /** Returns whether there was anything to remove. */
     boolean clear(List<LockName> page) {
+        return clear(page, store::read);
+    }
+
+    private boolean clear(List<LockName> page, Function<LockName, LockRecord> reader) {
         List<LockName> shuffled = new ArrayList<>(page);
         Collections.shuffle(shuffled, ThreadLocalRandom.current());
         Iterator<LockName> names = shuffled.iterator();
-        boolean found = clearSample(names);
+        boolean found = clearSample(names, reader);
         while (found && names.hasNext()) {
-            clearSample(names);
+            clearSample(names, reader);
         }
         return found;
     }
 
     /** Reads locks until it has found enough sessions, and returns whether there was anything to remove. */
-    private boolean clearSample(Iterator<LockName> names) {
+    private boolean clearSample(Iterator<LockName> names, Function<LockName, LockRecord> reader) {
         Map<LockName, DecodedRecord> records = new LinkedHashMap<>();
         Set<String> suspects = new TreeSet<>();
         boolean forgotten = false;
         while (names.hasNext() && suspects.size() < SAMPLED_SESSIONS) {
             LockName name = names.next();
-            DecodedRecord decoded = adapter.look(name);
+            DecodedRecord decoded = adapter.decode(name, reader.apply(name));
             records.put(name, decoded);
             Set<String> sessions = decoded.coming().sessions();
             suspects.addAll(sessions);

@@ -37,19 +37,19 @@ final class LivenessCheck {
      * Returns the status of each lock. A client may release and close between the read and the check, so a claim counts
      * as dead only if a read after the check still finds it.
      */
-    List<LockStatus> statusOf(List<LockName> names) {
+    List<LockStatus> statusOf(List<LockInfo> first) {
         Map<LockName, LockInfo> locks = new HashMap<>();
-        List<LockName> toRead = names;
-        for (int round = 1; !toRead.isEmpty(); round++) {
-            List<LockInfo> read = reader.apply(toRead);
+        List<LockInfo> read = first;
+        for (int round = 1; !read.isEmpty(); round++) {
             read.forEach(lock -> locks.put(lock.name(), lock));
             Set<String> dead = round < MAX_ROUNDS ? findDead(read) : Set.of();
-            toRead = read.stream()
+            read = reader.apply(read.stream()
                     .filter(lock -> !Collections.disjoint(dead, sessions(lock)))
                     .map(LockInfo::name)
-                    .toList();
+                    .toList());
         }
-        return names.stream()
+        return first.stream()
+                .map(LockInfo::name)
                 .map(name -> status(
                         Objects.requireNonNull(locks.get(name)),
                         session -> checked.getOrDefault(session, Liveness.UNKNOWN)))

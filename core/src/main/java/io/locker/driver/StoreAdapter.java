@@ -18,6 +18,7 @@ import io.locker.protocol.StoreLockSettings;
 import io.locker.protocol.TokenFloor;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
+import io.locker.spi.RecordListing;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.WakeListener;
 import io.locker.spi.SwapResult;
@@ -39,6 +40,7 @@ import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -358,8 +360,8 @@ final class StoreAdapter implements BackendAdapter {
         return client.bugs().call("Names", () -> store.names(prefix, after, limit));
     }
 
-    DecodedRecord look(LockName name) {
-        return DecodedRecord.of(name, store.read(name), Set.of(), lockSettings.limits());
+    DecodedRecord decode(LockName name, LockRecord record) {
+        return DecodedRecord.of(name, record, Set.of(), lockSettings.limits());
     }
 
     @Override
@@ -375,10 +377,40 @@ final class StoreAdapter implements BackendAdapter {
     /** Unlike an inspection, this starts no clean-up, so that repeated calls keep showing a dead holder. */
     @Override
     public List<LockStatus> statusOf(List<LockName> names, Function<LockName, LockInfo> inspectOne) {
-        BiFunction<LockName, LockRecord, LockInfo> decoder =
-                (name, record) -> LockInfoFactory.of(DecodedRecord.of(name, record, Set.of(), lockSettings.limits()));
-        LivenessCheck check = new LivenessCheck(store.sessions(), some -> readAll(some, decoder));
-        return client.bugs().call("FindDeadSessions", () -> check.statusOf(names));
+        return withLiveness(readAll(names, this::infoOf));
+    }
+
+    @Override
+    public boolean listWithStatus(String prefix, Consumer<LockStatus> action) {
+        RecordListing listing = store.listing().orElse(null);
+        if (listing == null) {
+            return false;
+        }
+        List<LockInfo> page = listPage(listing, prefix, "");
+        while (page.size() == LOCKS_PER_READ) {
+            withLiveness(page).forEach(action);
+            page = listPage(listing, prefix, page.get(page.size() - 1).name().value());
+        }
+        withLiveness(page).forEach(action);
+        return true;
+    }
+
+    private List<LockInfo> listPage(RecordListing listing, String prefix, String after) {
+        suspender.markUsed();
+        List<LockInfo> page = new ArrayList<>();
+        client.bugs()
+                .call("Names", () -> listing.page(prefix, after, LOCKS_PER_READ))
+                .forEach((name, record) -> page.add(reading(name, () -> infoOf(name, record))));
+        return page;
+    }
+
+    private List<LockStatus> withLiveness(List<LockInfo> locks) {
+        LivenessCheck check = new LivenessCheck(store.sessions(), some -> readAll(some, this::infoOf));
+        return client.bugs().call("FindDeadSessions", () -> check.statusOf(locks));
+    }
+
+    private LockInfo infoOf(LockName name, LockRecord record) {
+        return LockInfoFactory.of(decode(name, record));
     }
 
     private List<LockInfo> readAll(List<LockName> names, BiFunction<LockName, LockRecord, LockInfo> decoder) {
@@ -393,7 +425,7 @@ final class StoreAdapter implements BackendAdapter {
     }
 
     private LockInfo describe(LockName name, LockRecord record) {
-        DecodedRecord decoded = DecodedRecord.of(name, record, Set.of(), lockSettings.limits());
+        DecodedRecord decoded = decode(name, record);
         if (!decoded.coming().sessions().isEmpty()) {
             sweep.inspected(name, decoded.coming().sessions());
         }

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -99,6 +100,16 @@ public non-sealed interface StoreBackend extends Backend {
      * @throws BackendUnavailableException if the backend did not respond; a retry is safe
      */
     List<LockName> names(String prefix, String after, int limit);
+
+    /**
+     * Returns the way to list locks together with their records, if that costs no more than listing their names. No
+     * I/O.
+     *
+     * @return empty unless overridden
+     */
+    default Optional<RecordListing> listing() {
+        return Optional.empty();
+    }
 
     /**
      * Returns whether the revisions of all locks come from one counter: a write that starts after another has returned

@@ -5,6 +5,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +36,9 @@ public interface VersionedStore extends AutoCloseable {
     /** The maximum length of a key, in characters. */
     int MAX_KEY_LENGTH = 821;
 
+    /** The maximum number of keys in a call of {@link #getAll}. */
+    int MAX_BATCH = 100;
+
     /**
      * Reads an item, never from a stale copy.
      *
@@ -44,6 +48,28 @@ public interface VersionedStore extends AutoCloseable {
      * @throws BackendUnavailableException if the server did not respond; a retry is safe
      */
     Optional<Item> get(String key, Duration timeout);
+
+    /**
+     * Reads several items in one request, for polls and for display. The result need not be an atomic snapshot, and
+     * replicas need not have confirmed it. It may leave out any key, which Locker then reads with {@link #get}.
+     *
+     * @param keys 1 to {@value #MAX_BATCH} keys of one kind
+     * @param timeout the maximum time for the call
+     * @return the items by key, with an empty one for a key that is known to be absent; no entries unless overridden
+     * @throws BackendUnavailableException if the server did not respond; a retry is safe
+     */
+    default Map<String, Optional<Item>> getAll(Set<String> keys, Duration timeout) {
+        return Map.of();
+    }
+
+    /**
+     * Returns the least number of keys that Locker reads with {@link #getAll}. The result never changes. No I/O.
+     *
+     * @return {@link Integer#MAX_VALUE} unless overridden
+     */
+    default int minBatch() {
+        return Integer.MAX_VALUE;
+    }
 
     /**
      * Writes a value if the key has the expected version, or creates the key if it is absent and expected to be.

@@ -4,8 +4,10 @@ import io.locker.spi.VersionedStore;
 import io.locker.versioned.StoreRunner.Kind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A store that only sends requests and classifies their errors. Each method that takes an {@link Attempt} runs on a
@@ -23,6 +25,10 @@ public abstract class AbstractVersionedStore implements VersionedStore {
         this.runner = Objects.requireNonNull(runner, "runner");
     }
 
+    final int maxRequests() {
+        return runner.maxRequests();
+    }
+
     @Override
     public final Optional<Item> get(String key, Duration timeout) {
         return runner.run(Kind.READ, timeout, attempt -> get(key, attempt));
@@ -36,6 +42,22 @@ public abstract class AbstractVersionedStore implements VersionedStore {
      * @return the item; empty if the key is absent
      */
     protected abstract Optional<Item> get(String key, Attempt attempt);
+
+    @Override
+    public final Map<String, Optional<Item>> getAll(Set<String> keys, Duration timeout) {
+        return runner.run(Kind.READ, timeout, attempt -> getAll(keys, attempt));
+    }
+
+    /**
+     * Makes one attempt at {@link VersionedStore#getAll}. A store that overrides it also overrides {@link #minBatch}.
+     *
+     * @param keys the keys
+     * @param attempt the attempt
+     * @return the items by key; no entries unless overridden
+     */
+    protected Map<String, Optional<Item>> getAll(Set<String> keys, Attempt attempt) {
+        return Map.of();
+    }
 
     @Override
     public final Optional<String> put(Put put, Duration timeout) {

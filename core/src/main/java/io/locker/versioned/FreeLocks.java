@@ -1,14 +1,20 @@
 package io.locker.versioned;
 
 import io.locker.api.LockException;
+import io.locker.internal.DaemonThreads;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes the keys of free locks after a delay, so that a name in frequent use keeps its key, and many deletions share
- * one write of the floor. A key that this client fails to delete is left to a {@link Sweeper}. Thread-safe.
+ * one write of the floor. A key that this client has not deleted by its end is left to a {@link Sweeper}. Thread-safe.
  */
 final class FreeLocks {
     private static final long DELAY = 10_000_000_000L;
@@ -66,33 +72,79 @@ final class FreeLocks {
     /** Deletes the oldest key if too many are pending. Never fails, because the caller's own request has succeeded. */
     void deleteExcess(Deadline deadline) {
         Pending excess = oldest(MAX_PENDING);
-        if (excess != null && forget(excess)) {
-            tryDelete(excess, deadline);
+        if (excess != null && forget(excess) && !tryDelete(excess, deadline)) {
+            requeue(excess);
         }
     }
 
     private void deleteDue() {
         long dueSince = client.time().nanos() - DELAY;
-        boolean failed = false;
         for (Pending next = oldest(0); next != null; next = oldest(0)) {
             if (next.since - dueSince > 0) {
                 task.schedule(INTERVAL);
                 return;
             }
-            // After a failure, the other due keys are dropped too, to spare a server that is in trouble.
-            failed = failed || !tryDelete(next, client.newDeadline());
-            forget(next);
+            boolean failed = !tryDelete(next, client.newDeadline());
+            if (forget(next) && failed) {
+                // The rest waits for the next free lock or for the close, to spare a server that is in trouble.
+                requeue(next);
+                return;
+            }
         }
     }
 
-    /** Deletes as many pending keys as one request timeout allows, unless the store is failing. */
+    /** Puts a key last, so that one that cannot be deleted does not block the others. */
+    private void requeue(Pending free) {
+        mutex.lock();
+        try {
+            if (pending.size() < 2 * MAX_PENDING) {
+                pending.putIfAbsent(free.key, free);
+            }
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    /** Deletes all pending keys in parallel, for as long as the store answers each request within its timeout. */
     void close() {
         task.close();
-        Deadline deadline = client.newDeadline();
-        Pending next = oldest(0);
-        while (next != null && !client.isFailing() && tryDelete(next, deadline)) {
-            forget(next);
-            next = oldest(0);
+        Queue<Pending> remaining = pendingKeys();
+        if (remaining.isEmpty() || client.isFailing() || !tryRaiseFloor(remaining)) {
+            return;
+        }
+        Runnable deleteRemaining = () -> {
+            for (Pending next = remaining.poll(); next != null; next = remaining.poll()) {
+                if (!tryDelete(next, client.newDeadline())) {
+                    remaining.add(next); // for a thread that has not failed yet
+                    return;
+                }
+            }
+        };
+        int threads = Math.min(client.parallelism(), remaining.size());
+        List<CompletableFuture<Void>> others = IntStream.range(1, threads)
+                .mapToObj(i -> CompletableFuture.runAsync(
+                        deleteRemaining, work -> DaemonThreads.start("locker-cleanup", work)))
+                .toList();
+        deleteRemaining.run();
+        others.forEach(CompletableFuture::join);
+    }
+
+    /** One write covers all keys, where parallel deletions would conflict over the floor. */
+    private boolean tryRaiseFloor(Queue<Pending> keys) {
+        try {
+            floor.raiseTo(keys.stream().mapToLong(Pending::revision).max().orElse(0), client.newDeadline());
+            return true;
+        } catch (LockException e) {
+            return false;
+        }
+    }
+
+    private Queue<Pending> pendingKeys() {
+        mutex.lock();
+        try {
+            return new ConcurrentLinkedQueue<>(pending.values());
+        } finally {
+            mutex.unlock();
         }
     }
 

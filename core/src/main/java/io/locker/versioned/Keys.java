@@ -25,7 +25,9 @@ final class Keys {
 
     /** Returns a text just before a key, after which a page includes that key. */
     static String before(String key) {
-        return key.substring(0, key.length() - 1);
+        String stem = key.substring(0, key.length() - 1);
+        int last = Character.digit(key.charAt(stem.length()), Character.MAX_RADIX);
+        return last <= 0 ? stem : stem + Character.forDigit(last - 1, Character.MAX_RADIX);
     }
 
     static String ofLock(String name) {

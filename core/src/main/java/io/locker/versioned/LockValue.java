@@ -1,5 +1,6 @@
 package io.locker.versioned;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
 import io.locker.spi.VersionedStore.Item;
@@ -61,6 +62,15 @@ record LockValue(long revision, long writtenAt, @Nullable String document, List<
                 .append(text.length())
                 .append('\n')
                 .append(text);
+    }
+
+    static boolean isReadable(Item item) {
+        try {
+            decode(item);
+            return true;
+        } catch (BackendUnavailableException unreadable) {
+            return false;
+        }
     }
 
     static LockValue decode(Item item) {

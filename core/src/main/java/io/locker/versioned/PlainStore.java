@@ -5,7 +5,9 @@ import io.locker.spi.ChangeFeed;
 import io.locker.spi.ServerClock;
 import io.locker.spi.VersionedStore;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Gives a {@link StoreRunner} to a store that implements only the interface. */
 final class PlainStore extends AbstractVersionedStore {
@@ -35,6 +37,16 @@ final class PlainStore extends AbstractVersionedStore {
     @Override
     protected Optional<Item> get(String key, Attempt attempt) {
         return store.get(key, attempt.remaining());
+    }
+
+    @Override
+    protected Map<String, Optional<Item>> getAll(Set<String> keys, Attempt attempt) {
+        return store.getAll(keys, attempt.remaining());
+    }
+
+    @Override
+    public int minBatch() {
+        return store.minBatch();
     }
 
     @Override

@@ -21,12 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class SessionWatch {
     private static final int MAX_WATCHED = 10_000;
 
-    /** Fewer sessions are read one by one, because a page may consist of others. */
-    private static final int MIN_SESSIONS_FOR_PAGE = 16;
-
-    private static final int PAGE_PER_SESSION = 8;
-    private static final int MAX_PAGE = 1_000;
-
     /** A session with a lease this short asks for a quick takeover, and is read at every check. */
     private static final long SHORT_LEASE = 5_000_000_000L;
 
@@ -63,25 +57,19 @@ final class SessionWatch {
     Set<String> bury(Collection<String> keys, Deadline deadline) {
         NavigableSet<String> unknown = new TreeSet<>(keys);
         unknown.removeIf(key -> isDead(key) || wasAliveRecently(key));
-        if (unknown.size() >= MIN_SESSIONS_FOR_PAGE) {
-            buryListed(unknown, deadline);
-        }
+        long batchSentAt = client.time().nanos();
+        BatchReader.read(client, unknown).forEach((key, found) -> {
+            found.ifPresent(item -> {
+                unknown.remove(key);
+                bury(item, batchSentAt, deadline);
+            });
+        });
+        // Only a get proves that a session is absent.
         for (String key : unknown) {
             long sentAt = client.time().nanos();
             client.get(key, deadline).ifPresentOrElse(item -> bury(item, sentAt, deadline), () -> markDead(key));
         }
         return keys.stream().filter(this::isDead).collect(Collectors.toSet());
-    }
-
-    /** Checks the sessions that one page shows, and removes them from the set. */
-    private void buryListed(NavigableSet<String> keys, Deadline deadline) {
-        long sentAt = client.time().nanos();
-        int size = Math.min(PAGE_PER_SESSION * keys.size(), MAX_PAGE);
-        for (Item item : client.list(Keys.SESSIONS, Keys.before(keys.first()), size, deadline)) {
-            if (keys.remove(item.key())) {
-                bury(item, sentAt, deadline);
-            }
-        }
     }
 
     private void bury(Item item, long sentAt, Deadline deadline) {

@@ -10,6 +10,7 @@ import io.locker.spi.VersionedStore.Put;
 import io.locker.spi.VersionedStore.ScanPage;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -30,6 +31,11 @@ final class StoreClient {
 
     VersionedStore store() {
         return store;
+    }
+
+    /** Returns how many requests the store sends at the same time; one if it runs on its caller's thread. */
+    int parallelism() {
+        return store instanceof AbstractVersionedStore limited ? limited.maxRequests() : 1;
     }
 
     TimeSource time() {
@@ -63,6 +69,10 @@ final class StoreClient {
 
     Optional<Item> get(String key, Deadline deadline) {
         return send(deadline, timeout -> store.get(key, timeout));
+    }
+
+    Map<String, Optional<Item>> getAll(Set<String> keys, Deadline deadline) {
+        return send(deadline, timeout -> store.getAll(keys, timeout));
     }
 
     List<Item> list(String prefix, String after, int limit, Deadline deadline) {

@@ -54,6 +54,7 @@ public final class StoreRunner implements AutoCloseable {
 
     private final String threadName;
     private final OpenRequest settings;
+    private final int maxRequests;
     private final Lane requests;
     private final Lane heartbeats;
     private final LoginBackoff logins;
@@ -73,6 +74,7 @@ public final class StoreRunner implements AutoCloseable {
     public StoreRunner(String name, OpenRequest request, int maxRequests, int maxHeartbeats) {
         threadName = "locker-" + name;
         settings = request;
+        this.maxRequests = maxRequests;
         requests = new Lane(request, maxRequests);
         heartbeats = new Lane(request, maxHeartbeats);
         logins = new LoginBackoff(request.time());
@@ -182,6 +184,10 @@ public final class StoreRunner implements AutoCloseable {
         return unknown
                 ? new OutcomeUnknownException(String.valueOf(failure.getMessage()), failure.getCause())
                 : unchanged(failure);
+    }
+
+    int maxRequests() {
+        return maxRequests;
     }
 
     private static boolean writes(Kind kind) {

@@ -105,6 +105,17 @@ public final class StoreTls {
     }
 
     /**
+     * Parses certificates.
+     *
+     * @param pem the content of a PEM file
+     * @return its certificates, in their order
+     * @throws IllegalArgumentException if it is malformed, or has no certificate
+     */
+    public static List<X509Certificate> certificatesOf(byte[] pem) {
+        return Pem.certificates(pem);
+    }
+
+    /**
      * Checks the certificates of an address and of its servers, for {@code locker doctor}.
      *
      * @param request the address, and the timeout for each connect and each read

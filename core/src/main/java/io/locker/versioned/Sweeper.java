@@ -1,8 +1,6 @@
 package io.locker.versioned;
 
-import io.locker.api.BackendUnavailableException;
 import io.locker.spi.VersionedStore.Item;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -11,7 +9,6 @@ import java.util.function.Predicate;
  * minute, and only while this client has a session, so that an idle client sends nothing.
  */
 final class Sweeper {
-    private static final int PAGE = 100;
     private static final long FIRST_DELAY = 5_000_000_000L;
     private static final long INTERVAL = 60_000_000_000L;
     private static final long BUSY_INTERVAL = 1_000_000_000L;
@@ -27,8 +24,9 @@ final class Sweeper {
     private final BackgroundTask task;
 
     // Only the task uses the following fields.
-    private String afterSession = "";
-    private String afterLock = "";
+    private final SweepCursor sessions;
+    private final SweepCursor locks;
+    private long passBeganAt;
     private boolean isFirst = true;
     private boolean hasMore;
 
@@ -38,6 +36,8 @@ final class Sweeper {
         this.watch = watch;
         this.freeLocks = freeLocks;
         this.hasSessions = hasSessions;
+        sessions = new SweepCursor(client, Keys.SESSIONS);
+        locks = new SweepCursor(client, Keys.LOCKS);
         task = new BackgroundTask(client.time(), this::sweep);
     }
 
@@ -57,10 +57,8 @@ final class Sweeper {
         hasMore = false;
         long pause = INTERVAL;
         try {
-            long sentAt = client.time().nanos();
-            afterSession = sweepPage(
-                    Keys.SESSIONS, afterSession, item -> watch.deleteIfExpired(item, sentAt, client.newDeadline()));
-            afterLock = sweepPage(Keys.LOCKS, afterLock, this::deleteIfAbandoned);
+            sweepSessions();
+            sweepPage(locks, this::deleteIfAbandoned);
             // A new client often replaces one that has just died, whose keys were too recent for the first sweep.
             pause = hasMore ? BUSY_INTERVAL : isFirst ? ABANDONED_AFTER : INTERVAL;
             isFirst = false;
@@ -69,24 +67,25 @@ final class Sweeper {
         }
     }
 
-    /** Offers each item of a page for deletion, and returns the key after which the next page starts. */
-    private String sweepPage(String kind, String after, Predicate<Item> delete) {
-        List<Item> page = client.list(kind, after, PAGE, client.newDeadline());
-        for (Item item : page) {
-            if (hasSessions.getAsBoolean() && isReadable(item) && delete.test(item)) {
-                hasMore |= page.size() == PAGE;
-            }
+    /** The later pages of a scan may show the state at its first page, where a live session had not yet expired. */
+    private void sweepSessions() {
+        long sentAt = client.time().nanos();
+        boolean isCurrent = sessions.isAtStart() || client.store().hasKeyOrder();
+        if (isCurrent) {
+            passBeganAt = time.earliest();
         }
-        return page.size() < PAGE ? "" : page.get(PAGE - 1).key();
+        sweepPage(
+                sessions,
+                item -> (isCurrent || ValueHeader.decode(item).second() <= passBeganAt)
+                        && watch.deleteIfExpired(item, sentAt, client.newDeadline()));
     }
 
-    /** The values of other programs and of later versions are left alone. */
-    private static boolean isReadable(Item item) {
-        try {
-            LockValue.decode(item);
-            return true;
-        } catch (BackendUnavailableException unreadable) {
-            return false;
+    /** Offers each item of the next page for deletion. */
+    private void sweepPage(SweepCursor cursor, Predicate<Item> delete) {
+        for (Item item : cursor.next()) {
+            if (hasSessions.getAsBoolean() && delete.test(item)) {
+                hasMore |= !cursor.isAtStart();
+            }
         }
     }
 

@@ -5,6 +5,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.LockRecord;
+import io.locker.spi.RecordListing;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreProfile;
 import io.locker.spi.StoreSessions;
@@ -14,6 +15,7 @@ import io.locker.spi.VersionedStore;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -122,6 +124,11 @@ final class VersionedStoreAdapter implements StoreBackend {
     @Override
     public List<LockName> names(String prefix, String after, int limit) {
         return listing.names(prefix, after, limit);
+    }
+
+    @Override
+    public Optional<RecordListing> listing() {
+        return Optional.of(listing);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -49,6 +50,11 @@ final class CountingVersionedStore extends ForwardingVersionedStore {
     @Override
     public Optional<Item> get(String key, Duration timeout) {
         return count("get", key, () -> target.get(key, Await.EVENTUALLY));
+    }
+
+    @Override
+    public Map<String, Optional<Item>> getAll(Set<String> keys, Duration timeout) {
+        return count("getAll", keys.iterator().next(), () -> target.getAll(keys, Await.EVENTUALLY));
     }
 
     @Override

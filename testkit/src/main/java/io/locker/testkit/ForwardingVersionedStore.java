@@ -5,7 +5,9 @@ import io.locker.spi.ServerClock;
 import io.locker.spi.VersionedStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Forwards every call to another store. Tests override the calls that they delay, count or break. */
 public class ForwardingVersionedStore implements VersionedStore {
@@ -23,6 +25,16 @@ public class ForwardingVersionedStore implements VersionedStore {
     @Override
     public Optional<Item> get(String key, Duration timeout) {
         return target.get(key, timeout);
+    }
+
+    @Override
+    public Map<String, Optional<Item>> getAll(Set<String> keys, Duration timeout) {
+        return target.getAll(keys, timeout);
+    }
+
+    @Override
+    public int minBatch() {
+        return target.minBatch();
     }
 
     @Override

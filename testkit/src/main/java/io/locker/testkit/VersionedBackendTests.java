@@ -2,6 +2,7 @@ package io.locker.testkit;
 
 import static io.locker.testkit.StoreContractPart.NAME;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -10,8 +11,12 @@ import io.locker.spi.VersionedStore;
 import io.locker.versioned.VersionedBackend;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the backend on a versioned store needs from all operations together. */
@@ -51,6 +56,23 @@ abstract class VersionedBackendTests extends VersionedStoreContractPart {
         }
         assertThat(store().list("l", "", 1, TIMEOUT)).isEmpty();
         return revision;
+    }
+
+    @Test
+    void aBatchAgreesWithSingleReads() {
+        assumeTrue(store().minBatch() <= VersionedStore.MAX_BATCH, "The store reads no batches.");
+        write("l1", write("l1", null, "old"), "new");
+        write("l2", null, "other");
+        write("l1unwanted", null, "unwanted");
+        Set<String> keys = IntStream.range(0, VersionedStore.MAX_BATCH)
+                .mapToObj(i -> "l" + i)
+                .collect(Collectors.toSet());
+
+        Map<String, Optional<VersionedStore.Item>> batch = store().getAll(keys, TIMEOUT);
+
+        assertThat(batch.keySet()).isNotEmpty().isSubsetOf(keys);
+        batch.forEach((key, item) ->
+                assertThat(item).isEqualTo(key.matches("l[12]") ? store().get(key, TIMEOUT) : Optional.empty()));
     }
 
     @Test

@@ -13,9 +13,11 @@ import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -248,6 +250,27 @@ final class MongoStore extends AbstractVersionedStore {
             Optional<BsonDocument> unused = readAndAwaitJournal(prefix, attempt);
         }
         return page;
+    }
+
+    @Override
+    public int minBatch() {
+        return 2;
+    }
+
+    /** A large response may have been cut short, and then shows no key to be absent. */
+    @Override
+    protected Map<String, Optional<Item>> getAll(Set<String> keys, Attempt attempt) {
+        boolean standalone = isStandalone();
+        List<Item> found = find(Map.of("$in", keys), keys.size(), standalone ? "local" : LINEARIZABLE, attempt);
+        if (standalone) {
+            Optional<BsonDocument> unused = readAndAwaitJournal(FLOOR, attempt);
+        }
+        Map<String, Optional<Item>> items = new HashMap<>();
+        if (found.stream().mapToInt(MongoStore::size).sum() < WHOLE_RESPONSE_CHARACTERS) {
+            keys.forEach(key -> items.put(key, Optional.empty()));
+        }
+        found.forEach(item -> items.put(item.key(), Optional.of(item)));
+        return items;
     }
 
     /** Returns an item's characters, with an allowance for its version and the names of its fields. */

@@ -1,20 +1,12 @@
 package io.locker.cli.commands;
 
 import io.locker.Locker;
-import io.locker.api.LockName;
-import io.locker.api.LockStatus;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Terminal;
 import java.io.PrintStream;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,10 +15,7 @@ import picocli.CommandLine.Parameters;
 /** {@code locker ls}: all locks that are held, awaited or have a value. */
 @Command(name = "ls", description = "Lists the locks that are held, awaited or have a value.", sortOptions = false)
 final class ListCommand implements Callable<Integer> {
-    /** On some backends each lock takes a round trip, so several threads look, each at a run of names. */
-    private static final int THREADS = 8;
-
-    private static final int NAMES_PER_RUN = 250;
+    private static final int LINES_PER_WRITE = 250;
 
     @Mixin
     CommonOptions where = new CommonOptions();
@@ -61,42 +50,19 @@ final class ListCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Prints the locks in the order of their names, and keeps only a few runs of them in memory. */
+    /** Prints the locks in the order of their names, without those that have become idle during the listing. */
     void list(Locker locker, PrintStream out) {
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
-        Queue<CompletableFuture<List<String>>> runs = new ArrayDeque<>();
-        List<String> names = new ArrayList<>();
-        try {
-            LockNames.each(locker, prefix, name -> {
-                names.add(name);
-                if (names.size() == NAMES_PER_RUN) {
-                    List<String> run = List.copyOf(names);
-                    names.clear();
-                    runs.add(CompletableFuture.supplyAsync(() -> describe(locker, run), threads));
-                }
-                if (runs.size() > THREADS) {
-                    print(runs.remove().join(), out);
-                }
-            });
-            runs.add(CompletableFuture.completedFuture(describe(locker, names)));
-            runs.forEach(run -> print(run.join(), out));
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        } finally {
-            threads.shutdownNow();
-        }
-    }
-
-    /** What became idle between the listing and the look is gone. */
-    private List<String> describe(Locker locker, List<String> names) {
         List<String> lines = new ArrayList<>();
-        for (LockStatus status :
-                locker.statusOf(names.stream().map(LockName::new).toList())) {
+        locker.forEachStatus(prefix, status -> {
             if (!LockText.isIdle(status.info())) {
                 lines.add(json ? LockJson.of(status) : LockText.line(status));
             }
-        }
-        return lines;
+            if (lines.size() == LINES_PER_WRITE) {
+                print(lines, out);
+                lines.clear();
+            }
+        });
+        print(lines, out);
     }
 
     private void print(List<String> lines, PrintStream out) {

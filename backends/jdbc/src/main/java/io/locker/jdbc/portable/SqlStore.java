@@ -17,8 +17,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Items in the rows of one table. Each operation is one statement in autocommit mode, and each version is random. */
@@ -66,6 +69,20 @@ final class SqlStore extends AbstractVersionedStore {
     @Override
     protected Optional<Item> get(String key, Attempt attempt) {
         return select("item_key = ?", 0, attempt, key).stream().findFirst();
+    }
+
+    @Override
+    public int minBatch() {
+        return 2;
+    }
+
+    @Override
+    protected Map<String, Optional<Item>> getAll(Set<String> keys, Attempt attempt) {
+        Map<String, Optional<Item>> items = new HashMap<>();
+        keys.forEach(key -> items.put(key, Optional.empty()));
+        select("item_key in (?" + ", ?".repeat(keys.size() - 1) + ")", 0, attempt, keys.toArray(String[]::new))
+                .forEach(item -> items.put(item.key(), Optional.of(item)));
+        return items;
     }
 
     @Override

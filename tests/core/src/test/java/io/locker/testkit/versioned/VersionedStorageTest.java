@@ -189,7 +189,7 @@ final class VersionedStorageTest {
     }
 
     @Test
-    void manyLocksAreReadInOnePage() {
+    void neighbouringLocksAreReadInRanges() {
         AtomicInteger gets = new AtomicInteger();
         StoreBackend writer = scene.open();
         List<LockName> all =
@@ -202,13 +202,13 @@ final class VersionedStorageTest {
                 return super.get(key, timeout);
             }
         });
-        List<LockName> wanted = new ArrayList<>(all.subList(10, 20));
+        List<LockName> wanted = new ArrayList<>(all.subList(10, 40));
         wanted.add(0, all.get(99));
 
         assertThat(reader.readAll(wanted))
                 .extracting(LockRecord::document)
                 .isEqualTo(wanted.stream().map(LockName::value).toList());
-        assertThat(gets).as("reads beyond the page").hasValue(1);
+        assertThat(gets).as("reads beyond the ranges").hasValue(1);
     }
 
     @Test

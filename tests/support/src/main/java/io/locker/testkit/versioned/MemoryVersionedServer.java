@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** A server for {@link VersionedStore}s in this process. Its versions depend on the value alone, like ETags. */
 public final class MemoryVersionedServer implements VersionedStoreSubject {
@@ -35,7 +36,11 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
         /** The time takes a request of its own. */
         CLOCK_ON_REQUEST,
         /** A change feed. */
-        FEED
+        FEED,
+        /** Several keys in one read. */
+        BATCHES,
+        /** Scans in another order than that of the keys. */
+        UNORDERED
     }
 
     private final TimeSource time;
@@ -145,6 +150,39 @@ public final class MemoryVersionedServer implements VersionedStoreSubject {
                     .takeWhile(item -> item.key().startsWith(prefix))
                     .limit(limit)
                     .toList());
+        }
+
+        @Override
+        public boolean hasKeyOrder() {
+            return !features.contains(Feature.UNORDERED);
+        }
+
+        @Override
+        public ScanPage scan(String prefix, String cursor, int limit, Duration timeout) {
+            if (hasKeyOrder()) {
+                return VersionedStore.super.scan(prefix, cursor, limit, timeout);
+            }
+            List<Item> page =
+                    request(() -> items
+                            .subMap(prefix, true, cursor.isEmpty() ? prefix + "~" : cursor, false)
+                            .descendingMap()
+                            .values()
+                            .stream()
+                            .limit(limit)
+                            .toList());
+            return new ScanPage(
+                    page, page.size() < limit ? "" : page.get(limit - 1).key());
+        }
+
+        @Override
+        public int minBatch() {
+            return features.contains(Feature.BATCHES) ? 2 : Integer.MAX_VALUE;
+        }
+
+        @Override
+        public Map<String, Optional<Item>> getAll(Set<String> keys, Duration timeout) {
+            return request(() ->
+                    keys.stream().collect(Collectors.toMap(key -> key, key -> Optional.ofNullable(items.get(key)))));
         }
 
         @Override
