@@ -77,6 +77,7 @@
     <!-- The last version for Java 17. -->
     <derby.version>10.16.1.1</derby.version>
     <hikari.version>7.0.2</hikari.version>
+    <httpclient5.version>5.6.4</httpclient5.version>
     <httpcore.version>4.4.16</httpcore.version>
     <httpcore5.version>5.4.4</httpcore5.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -566,6 +567,16 @@
         <groupId>org.apache.tomcat.embed</groupId>
         <artifactId>tomcat-embed-core</artifactId>
         <version>${tomcat.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient5.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5-h2</artifactId>
+        <version>${httpcore5.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

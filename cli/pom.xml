@@ -27,7 +27,7 @@
     <mysql.groups>org.mariadb.jdbc,org.slf4j</mysql.groups>
     <locker.groups>io.grpc,io.perfmark,com.google.android,com.google.api.grpc,com.google.code.findbugs,com.google.code.gson,com.google.errorprone,com.google.guava,com.google.j2objc,com.google.protobuf,org.codehaus.mojo</locker.groups>
     <etcd.groups>${locker.groups}</etcd.groups>
-    <kubernetes.groups>com.grack,org.apache.httpcomponents.core5,org.snakeyaml</kubernetes.groups>
+    <kubernetes.groups>com.grack,org.snakeyaml</kubernetes.groups>
     <mongodb.groups>org.mongodb,org.slf4j</mongodb.groups>
     <dynamodb.groups>software.amazon,org.apache.httpcomponents,commons-codec,commons-logging,org.reactivestreams,org.slf4j</dynamodb.groups>
     <drivers.groups>com.h2database</drivers.groups>

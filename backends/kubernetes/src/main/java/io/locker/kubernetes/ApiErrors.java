@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 
 /** Translates the failures of a client's requests. This class is thread-safe. */
 final class ApiErrors {
@@ -34,9 +33,10 @@ final class ApiErrors {
         this.time = time;
     }
 
-    /** Returns normally if the request succeeded, or if its condition failed. */
+    /** Returns normally if the request succeeded, if its condition failed, or if its list can go on. */
     void check(ApiRequest request, ApiResponse response) {
-        if (!response.isSuccess() && !response.isConditionFailure()) {
+        boolean canGoOn = request.verb().equals("list") && response.offersNewCursor();
+        if (!canGoOn && !response.isSuccess() && !response.isConditionFailure()) {
             throw of(request, response);
         }
         permitted.add(request.verb());
@@ -67,7 +67,7 @@ final class ApiErrors {
         if (status >= 300 && status < 500 && status != 408) {
             return BackendUnavailableException.lasting("The server refused the request." + fields, null);
         }
-        return uncertain(request, "The API server failed, or its response is not usable." + fields, null);
+        return new OutcomeUnknownException("The API server failed, or its response is not usable." + fields, null);
     }
 
     private LockException denied(String verb, String fields) {
@@ -88,26 +88,25 @@ final class ApiErrors {
         return permitted.contains(verb) && now - deniedSince.computeIfAbsent(verb, first -> now) < STARTUP.toNanos();
     }
 
-    /** Describes a request without a response. The cause is null if its time ran out. */
-    LockException unanswered(ApiRequest request, boolean wasSent, @Nullable IOException cause) {
-        String fields = fields(request) + " detail=" + (cause == null ? "The time ran out." : cause);
+    LockException timedOut(ApiRequest request) {
+        return new OutcomeUnknownException("The API server did not respond in time." + fields(request), null);
+    }
+
+    /** Describes a request without a response. The details are fields that say what happened on each route. */
+    LockException unanswered(ApiRequest request, boolean wasSent, String details, IOException cause) {
+        String fields = fields(request) + details;
         if (wasSent) {
-            return uncertain(request, "The API server did not respond." + fields, cause);
+            return new OutcomeUnknownException("The API server did not respond." + fields, cause);
         }
-        return cause != null && cause.getCause() instanceof CertificateException
+        return cause.getCause() instanceof CertificateException
                 ? BackendUnavailableException.lasting(
                         "The API server's certificate is not trusted, or is for another host." + fields, cause)
                 : new BackendUnavailableException("The API server cannot be reached." + fields, cause);
     }
 
-    BackendUnavailableException notExecuted(String sentence, ApiRequest request) {
-        return new BackendUnavailableException(sentence + fields(request), null);
-    }
-
-    private static LockException uncertain(ApiRequest request, String message, @Nullable Throwable cause) {
-        return request.isWrite()
-                ? new OutcomeUnknownException(message, cause)
-                : new BackendUnavailableException(message, cause);
+    LockException credentialsReplaced(ApiRequest request) {
+        return new BackendUnavailableException(
+                "The credentials were replaced; the next request uses the new ones." + fields(request), null);
     }
 
     private String fields(ApiRequest request) {

@@ -17,8 +17,4 @@ record ApiRequest(String verb, String path, String body) {
             default -> "GET";
         };
     }
-
-    boolean isWrite() {
-        return !body.isEmpty() && !verb.equals("review");
-    }
 }

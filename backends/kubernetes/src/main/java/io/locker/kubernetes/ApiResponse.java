@@ -27,6 +27,16 @@ record ApiResponse(int status, Node body, String date, String retryAfter) {
         return (status == 404 || status == 409) && body.text("details", "kind").matches("leases|Lease");
     }
 
+    /** Whether the server has forgotten the state at a list's first page, and offers to go on with the current one. */
+    boolean offersNewCursor() {
+        return status == 410 && !body.text("metadata", "continue").isEmpty();
+    }
+
+    /** Whether the same request may well succeed a moment later. */
+    boolean isRoutineError() {
+        return status == 408 || status == 429 || status >= 500 || (status == 409 && !isConditionFailure());
+    }
+
     Optional<Instant> serverTime() {
         try {
             return Optional.of(DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from));

@@ -1,15 +1,17 @@
 package io.locker.kubernetes;
 
 import io.locker.spi.HostPort;
+import java.util.List;
 
 /**
  * Where a client keeps its locks. It never changes while the client runs; only the credentials do.
  *
  * @param endpoint the API server
+ * @param routes the ways to it, in the order in which they are tried
  * @param namespace the namespace of the Leases
  * @param logins the credentials
  */
-record Cluster(Endpoint endpoint, String namespace, LoginSource logins) {
+record Cluster(Endpoint endpoint, List<Route> routes, String namespace, LoginSource logins) {
 
     /**
      * The location of an API server.

@@ -1,12 +1,13 @@
 package io.locker.kubernetes;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.PasswordSource;
 import io.locker.kubernetes.Cluster.Endpoint;
 import io.locker.kubernetes.LoginSource.Identity;
+import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import io.locker.spi.UserHome;
+import io.locker.versioned.StorePassword;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the cluster of an address. The first of these applies: the address's host, its kubeconfig, the variable
@@ -36,9 +36,14 @@ record ClusterLocator(Map<String, String> environment, Path serviceAccount, User
 
     /** What the environment supplies where the address is silent. */
     private record Defaults(
-            Endpoint endpoint, Supplier<String> namespace, Supplier<String> authority, Supplier<Identity> identity) {}
+            Endpoint endpoint,
+            List<Route> routes,
+            Supplier<String> namespace,
+            Supplier<String> authority,
+            Supplier<Identity> identity) {}
 
-    Cluster locate(KubernetesAddress address, @Nullable PasswordSource token) {
+    Cluster locate(KubernetesAddress address, OpenRequest request) {
+        StorePassword token = StorePassword.of(request).orElse(null);
         BackendUri uri = address.uri();
         Defaults defaults = defaults(address);
         Optional<Path> ca = uri.file("ca");
@@ -52,18 +57,21 @@ record ClusterLocator(Map<String, String> environment, Path serviceAccount, User
                 token == null ? tokenFile.orElse(null) : null);
         boolean hasIdentity = token != null || tokenFile.isPresent() || cert.isPresent();
         String namespace = address.namespace().isEmpty() ? defaults.namespace().get() : address.namespace();
+        KubernetesAddress.checkName("namespace", namespace);
         LoginSource logins = new LoginSource(
                 () -> ca.map(LoginSource::base64).orElseGet(defaults.authority()),
-                hasIdentity ? given : defaults.identity());
+                hasIdentity ? given : defaults.identity(),
+                new CredentialPlugin(request));
         logins.read();
-        return new Cluster(defaults.endpoint(), KubernetesAddress.checkName("namespace", namespace), logins);
+        return new Cluster(defaults.endpoint(), defaults.routes(), namespace, logins);
     }
 
     private Defaults defaults(KubernetesAddress address) {
         BackendUri uri = address.uri();
         if (address.server() != null) {
             // The credentials of the pod and the kubeconfig are only for the servers that they come with.
-            return new Defaults(new Endpoint(address.server()), () -> "default", () -> "", () -> {
+            List<Route> routes = ProcessProxy.routesTo(address.server(), environment);
+            return new Defaults(new Endpoint(address.server()), routes, () -> "default", () -> "", () -> {
                 throw new IllegalArgumentException("An address with a host needs tokenFile, or cert and key;"
                         + " to name only a namespace, write kubernetes:NAMESPACE. address=" + uri);
             });
@@ -77,6 +85,9 @@ record ClusterLocator(Map<String, String> environment, Path serviceAccount, User
         Kubeconfig config = Kubeconfig.read(files.isEmpty() ? List.of(kubeconfigAtHome()) : files, context);
         return new Defaults(
                 config.endpoint(),
+                config.proxy()
+                        .map(List::of)
+                        .orElseGet(() -> ProcessProxy.routesTo(config.endpoint().server(), environment)),
                 config::namespace,
                 () -> config.reread().authority(),
                 () -> config.reread().identity());
@@ -114,6 +125,7 @@ record ClusterLocator(Map<String, String> environment, Path serviceAccount, User
                         null));
         return new Defaults(
                 new Endpoint(server),
+                List.of(Route.DIRECT),
                 () -> LoginSource.word(mounted("namespace")),
                 () -> LoginSource.base64(mounted("ca.crt")),
                 () -> new Identity("", "", "", mounted("token")));

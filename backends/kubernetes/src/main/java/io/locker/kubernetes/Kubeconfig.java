@@ -1,15 +1,21 @@
 package io.locker.kubernetes;
 
+import com.grack.nanojson.JsonWriter;
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.UserFile;
 import io.locker.kubernetes.Cluster.Endpoint;
 import io.locker.kubernetes.LoginSource.Identity;
 import io.locker.spi.HostPort;
+import io.locker.versioned.StoreFiles;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
@@ -21,6 +27,7 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
  * change the route or the user, and that is not supported, is refused. No message quotes a file, which holds secrets.
  */
 final class Kubeconfig {
+    private static final int MAX_ALIASES = 10_000;
     private static final Pattern SERVER = Pattern.compile("(?i)https://([^/@?#]+)((?:/[!-~&&[^?#]]*?)?)/*");
 
     private final List<Path> files;
@@ -65,9 +72,15 @@ final class Kubeconfig {
 
     private static Node parse(Path file) {
         try {
-            LoadSettings settings = LoadSettings.builder().build();
+            // StoreFiles limits the size. The last of two equal keys counts.
+            LoadSettings settings = LoadSettings.builder()
+                    .setAllowDuplicateKeys(true)
+                    .setCodePointLimit(Integer.MAX_VALUE)
+                    .setMaxAliasesForCollections(MAX_ALIASES)
+                    .setBufferSize(1 << 16)
+                    .build();
             // Like kubectl, this ignores what follows the first document.
-            for (Object first : new Load(settings).loadAllFromString(UserFile.text(file))) {
+            for (Object first : new Load(settings).loadAllFromString(StoreFiles.text(file))) {
                 return new Node(first);
             }
             return new Node(null);
@@ -101,9 +114,6 @@ final class Kubeconfig {
 
     Endpoint endpoint() {
         Node node = cluster.node();
-        if (!node.text("proxy-url").isEmpty()) {
-            throw unusable("Locker connects directly, and does not support a proxy.", " setting=proxy-url");
-        }
         Matcher url = SERVER.matcher(node.text("server").strip());
         HostPort server = (url.matches()
                         ? HostPort.parse(url.group(1), KubernetesAddress.HTTPS_PORT)
@@ -113,13 +123,23 @@ final class Kubeconfig {
         return new Endpoint(server, certifiedName.isEmpty() ? server.host() : certifiedName, url.group(2));
     }
 
+    Optional<Route> proxy() {
+        String url = cluster.node().text("proxy-url");
+        Optional<Route> route = Route.ofProxy(url);
+        if (route.isEmpty() && !url.isEmpty()) {
+            throw unusable(
+                    "A proxy must have an http:// URL, or a socks5:// URL without a user.", " setting=proxy-url");
+        }
+        return route;
+    }
+
     String namespace() {
         return context.text("namespace").isEmpty() ? "default" : context.text("namespace");
     }
 
     /** Returns the certificates to trust, in Base64; empty for the JVM's trust store. */
     String authority() {
-        if (cluster.node().text("insecure-skip-tls-verify").matches("(?i)true|yes|on")) {
+        if (isOn(cluster.node(), "insecure-skip-tls-verify")) {
             throw unusable(
                     "Locker always verifies the server; name its authority in the kubeconfig or with the parameter ca.",
                     " setting=insecure-skip-tls-verify");
@@ -142,13 +162,65 @@ final class Kubeconfig {
         if (identity.tokenFile() != null || !(identity.token() + identity.certificate()).isEmpty()) {
             return identity;
         }
-        if (node.has("exec") || node.has("auth-provider")) {
+        if (node.has("exec")) {
+            return new Identity("", "", "", null, plugin(new Entry(user.file(), node.get("exec"))));
+        }
+        if (node.has("auth-provider")) {
             throw unusable(
-                    "Locker does not run credential plugins; save the output of 'kubectl create token locker-client'"
-                            + " in a file, and name it with the parameter tokenFile.",
-                    " setting=" + (node.has("exec") ? "exec" : "auth-provider"));
+                    "Locker does not support auth providers; use an exec plugin, or the parameter tokenFile.",
+                    " setting=auth-provider");
         }
         throw unusable("The user has neither a token nor a client certificate.", " user=" + context.text("user"));
+    }
+
+    private PluginRun.Command plugin(Entry exec) {
+        Node node = exec.node();
+        String program = node.text("command");
+        if (program.isEmpty() || node.text("apiVersion").isEmpty()) {
+            throw unusable("A credential plugin needs a command and an apiVersion.", " setting=exec");
+        }
+        if (node.text("interactiveMode").equals("Always")) {
+            throw unusable(
+                    "The credential plugin needs input, which Locker cannot give; use the parameter tokenFile.",
+                    " setting=interactiveMode");
+        }
+        List<String> words = new ArrayList<>();
+        boolean isPath = program.contains("/") || program.contains(File.separator);
+        words.add(isPath ? file(exec, "command").orElseThrow().toAbsolutePath().toString() : program);
+        node.list("args").forEach(argument -> words.add(argument.text()));
+        Map<String, String> variables = new HashMap<>();
+        node.list("env").forEach(variable -> variables.put(variable.text("name"), variable.text("value")));
+        Map<String, Object> spec = isOn(node, "provideClusterInfo")
+                ? Map.of("interactive", false, "cluster", clusterInfo())
+                : Map.of("interactive", false);
+        try {
+            variables.put(
+                    "KUBERNETES_EXEC_INFO",
+                    JsonWriter.string(
+                            Map.of("apiVersion", node.text("apiVersion"), "kind", "ExecCredential", "spec", spec)));
+        } catch (RuntimeException | StackOverflowError notJson) {
+            throw unusable("The cluster's extension for the plugin cannot be written as JSON.", " setting=extensions");
+        }
+        return new PluginRun.Command(words, variables, node.text("installHint"));
+    }
+
+    private Map<String, Object> clusterInfo() {
+        Map<String, Object> info = new TreeMap<>();
+        for (String name : List.of("server", "tls-server-name", "proxy-url")) {
+            info.put(name, cluster.node().text(name));
+        }
+        info.put("certificate-authority-data", pem(cluster, "certificate-authority"));
+        info.values().removeIf(""::equals);
+        for (Node extension : cluster.node().list("extensions")) {
+            if (extension.text("name").equals("client.authentication.k8s.io/exec")) {
+                extension.get("extension").value().ifPresent(config -> info.put("config", config));
+            }
+        }
+        return info;
+    }
+
+    private static boolean isOn(Node node, String name) {
+        return node.text(name).matches("(?i)true|yes|on");
     }
 
     private String pem(Entry entry, String name) {

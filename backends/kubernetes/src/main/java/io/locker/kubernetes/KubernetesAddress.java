@@ -1,8 +1,9 @@
 package io.locker.kubernetes;
 
-import io.locker.internal.Authority;
+import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
+import io.locker.versioned.StoreAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +22,8 @@ record KubernetesAddress(BackendUri uri, @Nullable HostPort server, String names
 
     private static final String EXAMPLE = "kubernetes:shop or kubernetes://host:6443/shop";
 
-    static KubernetesAddress of(BackendUri uri) {
+    static KubernetesAddress of(OpenRequest request) {
+        BackendUri uri = request.uri();
         uri.allowOnly(Set.of("prefix", "kubeconfig", "context", "tokenFile", "ca", "cert", "key"));
         Map<String, String> parameters = uri.parameters();
         if (uri.rest().contains("@")) {
@@ -39,14 +41,14 @@ record KubernetesAddress(BackendUri uri, @Nullable HostPort server, String names
         HostPort server = null;
         String path = uri.rest();
         if (path.matches("//[^/].*")) {
-            Authority authority = Authority.of(uri, EXAMPLE);
+            StoreAddress authority = StoreAddress.of(request, EXAMPLE);
             List<HostPort> hosts = authority.hosts(HTTPS_PORT);
             if (hosts.size() > 1 || parameters.containsKey("kubeconfig") || parameters.containsKey("context")) {
                 throw new IllegalArgumentException("The address must name either one API server or a kubeconfig, as in "
                         + EXAMPLE + ". address=" + uri);
             }
             server = hosts.get(0);
-            path = authority.rawPath();
+            path = path.replaceFirst("//[^/]+", "");
         }
         String namespace = path.replaceAll("^/+|/$", "");
         if (!namespace.isEmpty()) {

@@ -3,11 +3,11 @@ package io.locker.kubernetes;
 import com.grack.nanojson.JsonWriter;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
-import io.locker.internal.CertificateExaminer;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.versioned.StoreTls;
 import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
 import java.util.List;
@@ -43,8 +43,13 @@ final class KubernetesExaminer {
     }
 
     private static void examineCertificates(Cluster cluster, OpenRequest request, Checkup checkup) {
-        new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                .examine(List.of(cluster.endpoint().server()), CertificateExaminer.Preamble.NONE);
+        if (cluster.routes().equals(List.of(Route.DIRECT))) {
+            StoreTls.examine(request, List.of(cluster.endpoint().server()), checkup);
+        } else {
+            StoreTls.examine(request, List.of(), checkup);
+            checkup.notChecked(
+                    Check.CERTIFICATE, "The expiry of the server's certificate is not checked through a proxy.");
+        }
         String own = cluster.logins().read().identity().certificate();
         if (!own.isEmpty() && !request.uri().parameters().containsKey("cert")) {
             checkup.certificates("setting=client-certificate", LoginSource.certificates(own));

@@ -1,9 +1,8 @@
 package io.locker.kubernetes;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
-import io.locker.internal.Backoff;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.RetryPolicy;
+import io.locker.api.NotPermittedException;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.TimeSource;
 import java.io.BufferedReader;
@@ -28,17 +27,19 @@ final class LeaseFeed implements ChangeFeed {
     /** How long the server may take to start a watch, and to end it. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    private static final Backoff DELAYS = Backoff.ofMillis(250, 10_000);
+    private static final long MIN_DELAY = Duration.ofMillis(250).toNanos();
+    private static final Duration MAX_DELAY = Duration.ofSeconds(10);
+    private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(10);
 
-    private final Cluster cluster;
+    private final ApiClient api;
     private final LeaseLayout layout;
     private final ApiErrors errors;
     private final TimeSource time;
     private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
-    LeaseFeed(Cluster cluster, LeaseLayout layout, ApiErrors errors, TimeSource time) {
-        this.cluster = cluster;
+    LeaseFeed(ApiClient api, LeaseLayout layout, ApiErrors errors, TimeSource time) {
+        this.api = api;
         this.layout = layout;
         this.errors = errors;
         this.time = time;
@@ -49,7 +50,7 @@ final class LeaseFeed implements ChangeFeed {
         Watch watch = new Watch(layout.watch(subscriber, WATCH_LIFE.toSeconds()), listener);
         watches.add(watch);
         if (!isClosed) {
-            DaemonThreads.start("locker-kubernetes-watch", watch::run);
+            Daemons.start("watch", watch::run);
         }
         return watch;
     }
@@ -64,8 +65,8 @@ final class LeaseFeed implements ChangeFeed {
         private final Listener listener;
         private volatile boolean isEnded;
         private volatile CompletableFuture<Boolean> pause = new CompletableFuture<>();
-        private volatile @Nullable ApiConnection connection;
-        private int failures;
+        private volatile @Nullable Exchange exchange;
+        private long delay = MIN_DELAY;
         private boolean hasWarned;
 
         Watch(ApiRequest request, Listener listener) {
@@ -78,23 +79,22 @@ final class LeaseFeed implements ChangeFeed {
                 long wanted = attempt().toNanos();
                 pause = new CompletableFuture<>();
                 if (!isEnded) {
-                    time.await(time.nanos() + Math.max(wanted, DELAYS.delay(++failures)), pause);
+                    time.await(time.nanos() + Math.max(wanted, delay), pause);
                 }
+                delay = Math.min(2 * delay, MAX_DELAY.toNanos());
             }
         }
 
         /** Runs one watch to its end, and returns the least pause before the next. */
         private Duration attempt() {
-            try (ApiConnection open =
-                    new ApiConnection(cluster.endpoint(), cluster.logins().read(), time.nanos())) {
-                connection = open;
+            try (Exchange open = newExchange()) {
+                exchange = open;
                 if (isEnded) {
                     return Duration.ZERO;
                 }
                 TimeSource.Timer timer = closeAfter(PATIENCE, open);
                 try {
-                    open.connect();
-                    ApiResponse response = open.exchange(request, open.login().token());
+                    ApiResponse response = api.watch(open);
                     if (response.status() != 200) {
                         return pauseAfter(response);
                     }
@@ -104,6 +104,7 @@ final class LeaseFeed implements ChangeFeed {
                     follow(open.events());
                 } finally {
                     timer.cancel();
+                    api.closeIfRetired(open.login());
                 }
             } catch (IOException | LockException outage) {
                 // The client's requests report it, and its waiters poll meanwhile.
@@ -111,13 +112,21 @@ final class LeaseFeed implements ChangeFeed {
             return Duration.ZERO;
         }
 
-        private TimeSource.Timer closeAfter(Duration limit, ApiConnection open) {
+        private Exchange newExchange() {
+            LoginSource.Login login = api.login();
+            return new Exchange(request, login, login.token(), () -> {});
+        }
+
+        private TimeSource.Timer closeAfter(Duration limit, Exchange open) {
             return time.at(time.nanos() + limit.toNanos(), open::close);
         }
 
         private Duration pauseAfter(ApiResponse response) {
             LockException failure = errors.of(request, response);
-            if (!RetryPolicy.isRefusal(failure)) {
+            boolean isRefusal = failure instanceof NotPermittedException
+                    || (failure instanceof BackendUnavailableException unavailable && !unavailable.mayPass());
+            // After a 401, the next heartbeat renews the credentials, or reports their refusal.
+            if (!isRefusal || response.status() == 401) {
                 return response.pause();
             }
             if (!hasWarned) {
@@ -127,7 +136,7 @@ final class LeaseFeed implements ChangeFeed {
                                 Level.WARNING,
                                 "The client cannot watch, so its waiters only poll. " + failure.getMessage());
             }
-            return RetryPolicy.PAUSE_AFTER_REFUSAL;
+            return PAUSE_AFTER_REFUSAL;
         }
 
         private void follow(BufferedReader events) throws IOException {
@@ -148,8 +157,8 @@ final class LeaseFeed implements ChangeFeed {
                 }
             } finally {
                 // A server that ends each watch at once is failing too.
-                if (time.nanos() - start > DELAYS.max()) {
-                    failures = 0;
+                if (time.nanos() - start > MAX_DELAY.toNanos()) {
+                    delay = MIN_DELAY;
                 }
             }
         }
@@ -159,7 +168,7 @@ final class LeaseFeed implements ChangeFeed {
             isEnded = true;
             watches.remove(this);
             pause.complete(true);
-            ApiConnection open = connection;
+            Exchange open = exchange;
             if (open != null) {
                 open.close();
             }

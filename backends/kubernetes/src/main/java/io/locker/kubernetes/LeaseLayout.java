@@ -13,6 +13,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * How items are stored as Leases, and the requests for them.
@@ -29,16 +31,20 @@ record LeaseLayout(String namespace, String prefix) {
 
     private static final String PREFIX_LABEL = "locker.io/prefix";
     private static final String KIND_LABEL = "locker.io/kind";
+    private static final String HASH_LABEL = "locker.io/hash";
     private static final String SUBSCRIBER_LABEL = "wake.locker.io/";
     private static final String KEY = "locker.io/key";
     private static final String VALUE = "locker.io/value";
     private static final int HASH_BYTES = 20;
-    private static final int LEASES_PER_RESPONSE = 200;
 
     String name(String key) {
+        return prefix + "-" + key.charAt(0) + "-" + hash(key);
+    }
+
+    private static String hash(String key) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.getBytes(UTF_8));
-            return prefix + "-" + key.charAt(0) + "-" + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
+            return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
         } catch (NoSuchAlgorithmException e) {
             throw new LinkageError("The Java runtime lacks SHA-256.", e);
         }
@@ -49,10 +55,17 @@ record LeaseLayout(String namespace, String prefix) {
         return new ApiRequest("get", path("/" + name(key)), "");
     }
 
+    /** Selects by a label, because a selector can name only one Lease. Not every client writes that label. */
+    ApiRequest getAll(Set<String> keys) {
+        String hashes = keys.stream().map(LeaseLayout::hash).collect(Collectors.joining(","));
+        return new ApiRequest("list", path(select(HASH_LABEL + " in (" + hashes + ")")), "");
+    }
+
     ApiRequest put(Put put) {
         Map<String, String> labels = new HashMap<>();
         labels.put(PREFIX_LABEL, prefix);
         labels.put(KIND_LABEL, put.key().substring(0, 1));
+        labels.put(HASH_LABEL, hash(put.key()));
         put.subscribers().forEach(subscriber -> labels.put(SUBSCRIBER_LABEL + subscriber, ""));
         Map<String, Object> metadata = new HashMap<>();
         metadata.put("name", name(put.key()));
@@ -77,8 +90,8 @@ record LeaseLayout(String namespace, String prefix) {
     }
 
     /** Requests the Leases of a kind; the position is empty, or from the previous response. */
-    ApiRequest list(char kind, String position) {
-        String query = select(KIND_LABEL + "=" + kind) + "&limit=" + LEASES_PER_RESPONSE;
+    ApiRequest list(char kind, String position, int limit) {
+        String query = select(KIND_LABEL + "=" + kind) + "&limit=" + limit;
         return new ApiRequest("list", path(query + "&continue=" + URLEncoder.encode(position, UTF_8)), "");
     }
 

@@ -1,48 +1,78 @@
 package io.locker.kubernetes;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Pem;
-import io.locker.internal.TlsContexts;
-import io.locker.internal.UserFile;
+import io.locker.versioned.StoreFiles;
+import io.locker.versioned.StoreTls;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the credentials for each new connection, so that renewed ones take effect in a running client. Certificates and
- * keys are PEM files in Base64, as in a kubeconfig; an empty string stands for none. This class is thread-safe.
+ * Reads the credentials again and again, so that renewed ones take effect in a running client. Certificates and keys
+ * are PEM files in Base64, as in a kubeconfig; an empty string stands for none. This class is thread-safe.
  */
-final class LoginSource {
+final class LoginSource implements AutoCloseable {
     private final Supplier<String> authority;
     private final Supplier<Identity> identity;
+    private final CredentialPlugin plugin;
     private final AtomicBoolean warned = new AtomicBoolean();
     private volatile @Nullable Login last;
 
-    /** What identifies the client. A token file takes precedence over a token. */
+    /** What identifies the client. A token file takes precedence over a token, and a plugin supplies all the rest. */
     record Identity(
             String certificate,
             String key,
             String token,
-            @Nullable Path tokenFile) {
+            @Nullable Path tokenFile,
+            PluginRun.@Nullable Command plugin) {
+        Identity(String certificate, String key, String token, @Nullable Path tokenFile) {
+            this(certificate, key, token, tokenFile, null);
+        }
+
         @Override
         public String toString() {
             return "tokenFile=" + tokenFile;
         }
     }
 
-    /** The credentials of one connection. */
-    record Login(String authority, Identity identity, SSLContext tls, String firstToken) {
+    /** One reading of the credentials, to which its connections belong. It equals no other reading. */
+    static final class Login {
+        private final String authority;
+        private final Identity identity;
+        private final SSLContext tls;
+        private final String firstToken;
+        private final PluginRun.@Nullable Command plugin;
+
+        private Login(
+                String authority,
+                Identity identity,
+                SSLContext tls,
+                String firstToken,
+                PluginRun.@Nullable Command plugin) {
+            this.authority = authority;
+            this.identity = identity;
+            this.tls = tls;
+            this.firstToken = firstToken;
+            this.plugin = plugin;
+        }
+
+        Identity identity() {
+            return identity;
+        }
+
+        SSLContext tls() {
+            return tls;
+        }
 
         /** Returns the token for one request, or an empty string. The kubelet may replace the file at any time. */
         String token() {
@@ -53,62 +83,94 @@ final class LoginSource {
             }
         }
 
-        @Override
-        public String toString() {
-            return identity.toString();
+        /** Returns all that identifies the client in a request with the given token. */
+        String secret(String token) {
+            return token + " " + identity.certificate();
         }
     }
 
-    LoginSource(Supplier<String> authority, Supplier<Identity> identity) {
+    LoginSource(Supplier<String> authority, Supplier<Identity> identity, CredentialPlugin plugin) {
         this.authority = authority;
         this.identity = identity;
+        this.plugin = plugin;
+    }
+
+    /** Returns false if a plugin has renewed the credentials of a login. Reads no file. */
+    boolean isCurrent(Login login) {
+        return login.plugin == null || plugin.identity(login.plugin).equals(login.identity);
+    }
+
+    Login readAfterRefusal(Login refused) {
+        if (refused.plugin != null) {
+            plugin.replace(refused.identity);
+        }
+        return read();
+    }
+
+    void accepted(Instant serverTime) {
+        plugin.accepted(serverTime);
+    }
+
+    /** Returns the failure of a call whose time has run out while it waited for credentials. */
+    BackendUnavailableException describeDelay() {
+        return plugin.describeDelay()
+                .orElseGet(() -> new BackendUnavailableException("The credentials were not supplied in time.", null));
+    }
+
+    @Override
+    public void close() {
+        plugin.close();
     }
 
     /** While the files are unusable, as in the middle of a renewal, returns the last result and logs one warning. */
     Login read() {
-        Login login = last;
+        Login old = last;
         try {
-            login = load(login);
+            Login login = load(old);
             last = login;
             warned.set(false);
+            return login;
         } catch (BackendUnavailableException e) {
-            if (login == null) {
+            if (old == null) {
+                close();
                 throw e;
             }
             if (warned.compareAndSet(false, true)) {
                 System.getLogger(LoginSource.class.getName())
                         .log(Level.WARNING, "The client will keep using its previous credentials. " + e.getMessage());
             }
+            return new Login(old.authority, old.identity, old.tls, old.firstToken, null);
         }
-        return login;
     }
 
     private Login load(@Nullable Login previous) {
-        Identity client = identity.get();
+        Identity stated = identity.get();
         String trusted = authority.get();
+        Identity client = stated.plugin() == null ? stated : plugin.identity(stated.plugin());
         String token = client.tokenFile() != null
                 ? word(client.tokenFile())
                 : client.token().isEmpty() ? "" : word(client.token(), "setting=token");
         if (previous != null
-                && previous.authority().equals(trusted)
+                && previous.authority.equals(trusted)
                 && previous.identity().certificate().equals(client.certificate())) {
-            return new Login(trusted, client, previous.tls(), token);
+            return new Login(trusted, client, previous.tls(), token, stated.plugin());
         }
-        return new Login(trusted, client, context(trusted, client), token);
+        return new Login(trusted, client, context(trusted, client), token, stated.plugin());
     }
 
     private static SSLContext context(String authority, Identity client) {
         String part = "authority";
         try {
-            TrustManagerFactory trust = authority.isEmpty() ? null : TlsContexts.trustManagers(certificates(authority));
-            KeyManagerFactory keys = null;
-            if (!client.certificate().isEmpty()) {
-                part = "client-certificate";
-                List<X509Certificate> chain = certificates(client.certificate());
-                part = "client-key";
-                keys = TlsContexts.keyManagers(chain, Pem.key(decode(client.key()), chain.get(0)));
+            if (!authority.isEmpty()) {
+                certificates(authority);
             }
-            return TlsContexts.create(keys, trust);
+            if (client.certificate().isEmpty()) {
+                return StoreTls.contextOf(decode(authority), new byte[0], new byte[0]);
+            }
+            part = "client-certificate";
+            certificates(client.certificate());
+            part = "client-key";
+            return StoreTls.contextOf(decode(authority), decode(client.certificate()), decode(client.key()));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw BackendUnavailableException.lasting(
                     "A certificate or key is unusable. part=" + part + " detail=" + e.getMessage(), e);
@@ -116,7 +178,7 @@ final class LoginSource {
     }
 
     static List<X509Certificate> certificates(String base64) {
-        return Pem.certificates(decode(base64));
+        return StoreTls.certificatesOf(decode(base64));
     }
 
     /** Also accepts a PEM text that was pasted where its Base64 belongs. */
@@ -128,7 +190,7 @@ final class LoginSource {
 
     static String base64(Path file) {
         try {
-            byte[] bytes = UserFile.bytes(file);
+            byte[] bytes = StoreFiles.bytes(file);
             if (bytes.length == 0) {
                 throw new IOException("The file is empty.");
             }
@@ -141,7 +203,7 @@ final class LoginSource {
     /** Reads a file that holds one token or name. */
     static String word(Path file) {
         try {
-            return word(UserFile.text(file), "file=" + file);
+            return word(StoreFiles.text(file), "file=" + file);
         } catch (IOException e) {
             throw unreadable(file, e);
         }

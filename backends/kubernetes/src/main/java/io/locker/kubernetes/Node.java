@@ -2,12 +2,19 @@ package io.locker.kubernetes;
 
 import com.grack.nanojson.JsonParser;
 import com.grack.nanojson.JsonParserException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A part of a JSON or YAML document. A part that is missing or has another type reads as empty. */
 final class Node {
+    private static final String MERGE = "<<";
+
     private final @Nullable Object value;
 
     Node(@Nullable Object value) {
@@ -26,9 +33,35 @@ final class Node {
     Node get(String... path) {
         Object part = value;
         for (String name : path) {
-            part = part instanceof Map<?, ?> map ? map.get(name) : null;
+            part = part instanceof Map<?, ?> map ? member(map, name) : null;
         }
         return new Node(part);
+    }
+
+    /** Also searches what YAML's {@code <<} merges in. The parser's own merging never ends if a map merges itself. */
+    private static @Nullable Object member(Map<?, ?> map, String name) {
+        if (!map.containsKey(MERGE)) {
+            return map.get(name);
+        }
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        List<@Nullable Object> sources = new ArrayList<>();
+        sources.add(map);
+        while (!sources.isEmpty()) {
+            Object source = sources.remove(0);
+            if (source instanceof Map<?, ?> merged && seen.add(merged)) {
+                if (merged.containsKey(name)) {
+                    return merged.get(name);
+                }
+                sources.add(0, merged.get(MERGE));
+            } else if (source instanceof List<?> several && seen.add(several)) {
+                sources.addAll(0, several);
+            }
+        }
+        return null;
+    }
+
+    Optional<Object> value() {
+        return Optional.ofNullable(value);
     }
 
     boolean has(String name) {

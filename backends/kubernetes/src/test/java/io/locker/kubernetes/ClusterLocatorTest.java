@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.kubernetes.Cluster.Endpoint;
-import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import io.locker.spi.UserHome;
 import io.locker.testkit.server.KubernetesLaunchConfig;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Finds clusters in an environment, a home and a pod of the test's own. Nothing connects. */
 @Tag("ci")
@@ -54,8 +54,9 @@ final class ClusterLocatorTest {
     private Path folder;
 
     private Cluster locate(String address) {
+        var request = KubernetesTestStore.request(address);
         return new ClusterLocator(environment, folder.resolve("pod"), new UserHome(Map.of(), folder.toString()))
-                .locate(KubernetesAddress.of(BackendUri.parse(address)), null);
+                .locate(KubernetesAddress.of(request), request);
     }
 
     private Path write(String name, String text) throws IOException {
@@ -177,7 +178,7 @@ final class ClusterLocatorTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            token: secret            | exec: {command: aws, args: [secret]} | does not run credential plugins
+            token: secret            | exec: {args: [secret]}               | needs a command
             token: secret            | auth-provider: {name: oidc}          | setting=auth-provider
             token: secret            | password: secret                     | neither a token nor
             token: secret            | {token: secret, as: admin}           | does not impersonate
@@ -198,11 +199,69 @@ final class ClusterLocatorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"insecure-skip-tls-verify, true", "proxy-url, socks5://proxy.invalid"})
-    void aSettingThatChangesTheRouteIsRefused(String name, String value) throws IOException {
+    @CsvSource({
+        "insecure-skip-tls-verify, true",
+        "proxy-url, socks5://me:secret@proxy.invalid",
+        "proxy-url, https://proxy.invalid"
+    })
+    void anUnsupportedSettingOfTheRouteIsRefused(String name, String value) throws IOException {
         write(".kube/config", CONFIG.replace(":6443", ":6443\n    " + name + ": " + value));
 
         assertRefused("kubernetes:", "setting=" + name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{token: old, token: 007}",
+                "<<: {token: 007}",
+                "&self {<<: [*self, {token: 007}]}",
+                "{token: 007, <<: *other}",
+                "<<: [{token: 007}, *other]"
+            })
+    void repeatedKeysAndMergesAreRead(String user) throws IOException {
+        String aliases = "x: &other {token: other}\ny: [" + "*other, ".repeat(100) + "]\n";
+        write(".kube/config", aliases + CONFIG.replace("token: secret", user));
+
+        assertThat(token(locate("kubernetes:"))).isEqualTo("007");
+    }
+
+    @Test
+    void aKubeconfigMayHaveSeveralMegabytes() throws IOException {
+        write(".kube/config", CONFIG + ("- {name: other, user: {token: " + "x".repeat(3_400) + "}}\n").repeat(1_000));
+
+        assertThat(token(locate("kubernetes:"))).isEqualTo("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            one.invalid   | ''                    | true
+            one.invalid   | ne.invalid,10.0.0.0/8 | true
+            one.invalid   | one.invalid:443       | true
+            one.invalid   | a, ONE.invalid:6443   | false
+            one.invalid   | invalid               | false
+            one.invalid   | *.invalid             | false
+            one.invalid   | *                     | false
+            192.0.2.200   | 192.0.2.0/25          | true
+            192.0.2.100   | 192.0.2.0/25          | false
+            [2001:db8::1] | 2001:db8::/32         | false
+            127.0.0.1     | ''                    | false
+            """)
+    void theProxyOfTheProcessSparesExemptHosts(String host, String exempt, boolean isUsed) throws IOException {
+        write(".kube/config", CONFIG.replace("one.invalid", host));
+        environment.put("https_proxy", "proxy.invalid:3128");
+        environment.put("NO_PROXY", exempt);
+
+        assertThat(locate("kubernetes:").routes())
+                .hasToString(isUsed ? "[proxy=proxy.invalid:3128, proxy=none]" : "[proxy=none]");
+    }
+
+    @Test
+    void aPodConnectsDirectly() throws IOException {
+        enterPod();
+        environment.put("HTTPS_PROXY", "http://proxy.invalid");
+
+        assertThat(locate("kubernetes:").routes()).containsExactly(Route.DIRECT);
     }
 
     @Test

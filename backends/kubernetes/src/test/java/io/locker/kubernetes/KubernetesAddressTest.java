@@ -3,7 +3,6 @@ package io.locker.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.locker.spi.BackendUri;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,7 +17,7 @@ final class KubernetesAddressTest {
             kubernetes://[::1]:6443/shop        | [::1]:6443 | shop | locker
             """)
     void anAddressNamesServerNamespaceAndPrefix(String text, String server, String namespace, String prefix) {
-        KubernetesAddress address = KubernetesAddress.of(BackendUri.parse(text));
+        KubernetesAddress address = KubernetesAddress.of(KubernetesTestStore.request(text));
 
         assertThat(String.valueOf(address.server())).isEqualTo(server);
         assertThat(address.namespace()).isEqualTo(namespace);
@@ -41,7 +40,7 @@ final class KubernetesAddressTest {
             """)
     void aWrongAddressIsRefusedWithoutItsSecret(String text, String reason) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> KubernetesAddress.of(BackendUri.parse(text)))
+                .isThrownBy(() -> KubernetesAddress.of(KubernetesTestStore.request(text)))
                 .withMessageContaining(reason)
                 .withMessageNotContaining("secret");
     }

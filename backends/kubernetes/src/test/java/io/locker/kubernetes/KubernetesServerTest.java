@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchRuntimeException;
 
+import com.grack.nanojson.JsonWriter;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
@@ -33,6 +34,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,8 +102,7 @@ final class KubernetesServerTest {
                 folder,
                 new UserHome(Map.of(), folder.toString()));
         var request = KubernetesTestStore.request("kubernetes:", TimeSource.system());
-        LeaseStore client =
-                new LeaseStore(pod.locate(KubernetesAddress.of(request.uri()), null), "locker", request.time());
+        LeaseStore client = new LeaseStore(pod.locate(KubernetesAddress.of(request), request), "locker", request);
         awaitPermission(client);
 
         try (Locker locker = Locker.using(VersionedBackend.open(client, request), PATIENT);
@@ -143,6 +145,46 @@ final class KubernetesServerTest {
                 .anyMatch(finding -> finding.contains("expires soon. setting=client-certificate"));
     }
 
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aPluginLogsInWithAClientCertificate() throws IOException {
+        grant(KubernetesLaunchConfig.shippedRole().replace(ACCOUNT, "kind: User\n    name: test"));
+        Map<String, String> status = Map.of(
+                "clientCertificateData", Files.readString(certificate.certificate()),
+                "clientKeyData", Files.readString(certificate.key()));
+        Path output = Files.writeString(folder.resolve("output"), JsonWriter.string(Map.of("status", status)));
+        Path config = Files.writeString(
+                folder.resolve("config"), """
+                current-context: c
+                contexts: [{name: c, context: {cluster: k, user: u, namespace: %s}}]
+                clusters: [{name: k, cluster: {server: "https://127.0.0.1:%d", certificate-authority: %s}}]
+                users:
+                - name: u
+                  user: {exec: {apiVersion: client.authentication.k8s.io/v1, command: cat, args: [%s]}}
+                """.formatted(namespace, store.port(), certificate.certificate(), output));
+
+        try (LeaseStore client = LeaseStore.of(KubernetesTestStore.request("kubernetes:?kubeconfig=" + config))) {
+            awaitPermission(client);
+            assertThat(client.put(new Put("lkey", null, "v", Set.of()), TIMEOUT))
+                    .isPresent();
+        }
+    }
+
+    @Test
+    void aBatchDoesNotTakeALeaseWithoutItsLabelForAbsent() {
+        String lease = new LeaseLayout("", store.prefix())
+                .put(new Put("lold", null, "v", Set.of()))
+                .body();
+        store.administer("POST", LEASES, lease.replace("locker.io/hash", "other"));
+
+        try (LeaseStore client = store.connect(TimeSource.system())) {
+            client.put(new Put("lnew", null, "v", Set.of()), TIMEOUT);
+
+            assertThat(client.getAll(Set.of("lold", "lnew"), TIMEOUT)).containsOnlyKeys("lnew");
+            assertThat(client.get("lold", TIMEOUT)).isPresent();
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"get", "list", "watch", "create", "update", "delete"})
     void aMissingVerbIsNamed(String verb) {
@@ -150,7 +192,7 @@ final class KubernetesServerTest {
         LeaseLayout layout = new LeaseLayout(namespace, "locker");
         ApiRequest request = switch (verb) {
             case "get" -> layout.get("f");
-            case "list" -> layout.list('l', "");
+            case "list" -> layout.list('l', "", 1);
             case "watch" -> layout.watch("me", 1);
             case "delete" -> layout.delete("f", "uid/1");
             default -> layout.put(new Put("f", verb.equals("create") ? null : "uid/1", "v", Set.of()));

@@ -31,6 +31,10 @@ final class KubernetesTestStore implements VersionedStoreSubject {
         return new OpenRequest(BackendUri.parse(address), Await.EVENTUALLY, time);
     }
 
+    static OpenRequest request(String address) {
+        return request(address, TimeSource.system());
+    }
+
     int port() {
         return server.port();
     }

@@ -16,7 +16,6 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
-import io.locker.spi.ServerClock;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
@@ -33,7 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +43,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The store on a server that fails. Its clock stands still, so no call runs out of time unless the test says so. */
 final class LeaseStoreFailureTest {
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    /** Too short for the pause before a retry, so each call makes one attempt. */
+    private static final Duration TIMEOUT = Duration.ofMillis(20);
+
     private static final Put WRITE = new Put("lkey", "uid/7", "value", Set.of());
 
     private final ScriptedApiServer server = new ScriptedApiServer();
@@ -149,39 +149,58 @@ final class LeaseStoreFailureTest {
         }
     }
 
-    /** Otherwise a long queue would break each connection in turn, and no call would succeed. */
+    /** Otherwise short timeouts would break each connection in turn, and no call would succeed. */
     @Test
-    void callsThatRunOutOfTimeCostNoConnection() throws ExecutionException {
+    void aCallThatRunsOutOfTimeCostsNoConnection() throws ExecutionException {
         CompletableFuture<Reply> late = new CompletableFuture<>();
         server.answer(request -> late.join());
-        ApiRequest write = new LeaseLayout("shop", "locker").put(WRITE);
-        ApiErrors errors = new ApiErrors("", time);
-        try (ApiClient client = new ApiClient(open().cluster(), time, new ServerClock(time, TIMEOUT), errors, 1)) {
-            long start = time.nanos();
-            CompletableFuture<RuntimeException> sent = failureOf(() -> client.call(write, start + 100));
-            Await.until("the first write has arrived", () -> server.requests().size() == 1);
-            FutureTask<RuntimeException> queued =
-                    new FutureTask<>(() -> catchRuntimeException(() -> client.call(write, start + 110)));
-            Thread caller = new Thread(queued);
-            caller.start();
-            Await.until("the second write is queued", () -> caller.getState() == Thread.State.WAITING);
-
-            time.advance(Duration.ofNanos(100));
-            Await.until("the first caller gives up", () -> {
+        LeaseStore store = open();
+        try {
+            CompletableFuture<RuntimeException> sent = failureOf(() -> store.put(WRITE, TIMEOUT));
+            Await.until("the write has arrived", () -> server.requests().size() == 1);
+            time.advance(TIMEOUT);
+            Await.until("the caller gives up", () -> {
                 time.advance(Duration.ZERO); // the caller may have set its timer only now
                 return sent.isDone();
             });
             assertThat(Await.get(sent)).isInstanceOf(OutcomeUnknownException.class);
-            late.complete(Reply.ABSENT);
-
-            assertThat(Await.get(queued)).isInstanceOf(BackendUnavailableException.class);
-            client.call(write, start + TIMEOUT.toNanos());
-            assertThat(server.requests())
-                    .hasSize(2)
-                    .containsOnly(server.requests().get(0));
         } finally {
             late.complete(Reply.ABSENT);
         }
+        Await.until(
+                "the response has been read",
+                () -> store.clock().orElseThrow().lastReading().isPresent());
+
+        assertThat(store.put(WRITE, TIMEOUT)).isEmpty();
+        assertThat(server.requests()).hasSize(2).containsOnly(server.requests().get(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"429, PUT", "429, GET", "500, GET", "503, GET"})
+    void aRoutineErrorIsRetried(int status, String method) {
+        server.answer(request -> server.requests().size() == 1 ? new Reply(status, "{}", "0") : Reply.ABSENT);
+        LeaseStore store = open(server.address(), TimeSource.system());
+
+        assertThat((method.equals("PUT") ? store.put(WRITE, Await.EVENTUALLY) : store.get("lkey", Await.EVENTUALLY))
+                        .isEmpty())
+                .isTrue();
+        assertThat(server.requests()).extracting(Request::method).containsExactly(method, method);
+    }
+
+    @Test
+    void aWriteThatMayHaveHappenedIsNotRetriedOnRequest() {
+        server.answer(request -> new Reply(503, "{}", "0"));
+
+        assertThatThrownBy(() -> open(server.address(), TimeSource.system()).put(WRITE, Await.EVENTUALLY))
+                .isInstanceOf(OutcomeUnknownException.class);
+        assertThat(server.requests()).hasSize(1);
+    }
+
+    @Test
+    void aScanGoesOnAfterItsCursorHasExpired() {
+        server.answer(request -> new Reply(410, "{\"kind\":\"Status\",\"metadata\":{\"continue\":\"new\"}}"));
+
+        assertThat(open().scan("l", "old", 10, TIMEOUT).cursor()).isEqualTo("new");
     }
 
     @Test
@@ -205,7 +224,7 @@ final class LeaseStoreFailureTest {
         time.advance(Duration.ofSeconds(2));
         assertThatThrownBy(() -> store.put(WRITE, TIMEOUT))
                 .isInstanceOf(BackendUnavailableException.class)
-                .hasMessageContaining("asked for a pause");
+                .hasMessageContaining("pause");
         assertThat(server.requests()).hasSize(1);
 
         time.advance(Duration.ofSeconds(3));

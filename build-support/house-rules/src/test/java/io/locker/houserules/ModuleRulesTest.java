@@ -73,6 +73,7 @@ class ModuleRulesTest {
 
         private static final JavaClasses CLASSES = new ClassFileImporter()
                 .withImportOption(new ImportOption.DoNotIncludeTests())
+                .withImportOption(location -> !location.contains("/shaded/"))
                 .importPackages(ROOT);
 
         private final ModuleRules rules = new ModuleRules(ROOT, backends().toList());

@@ -73,7 +73,10 @@ final class Installation {
             "etcd",
             List.of("/io/grpc/", "/io/perfmark/", "/com/google/"),
             "kubernetes",
-            List.of("/com/grack/", "/httpcore5/", "/org/snakeyaml/"),
+            // Only the packaged backend contains its HTTP client.
+            System.getProperty("java.class.path").contains("/kubernetes/target/classes")
+                    ? List.of("/com/grack/", "/org/snakeyaml/", "/client5/", "/core5/", "/org/slf4j/")
+                    : List.of("/com/grack/", "/org/snakeyaml/"),
             "mongodb",
             List.of("/org/mongodb/", "/org/slf4j/"),
             "dynamodb",

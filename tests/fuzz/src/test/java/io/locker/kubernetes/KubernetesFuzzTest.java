@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.locker.api.BackendUnavailableException;
 import io.locker.fuzz.RefusalChecks;
+import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,7 +33,9 @@ class KubernetesFuzzTest {
     @FuzzTest
     void anAddressIsReadOrRefused(byte[] bytes) {
         try {
-            KubernetesAddress address = KubernetesAddress.of(BackendUri.parse(new String(bytes, UTF_8)));
+            BackendUri uri = BackendUri.parse(new String(bytes, UTF_8));
+            KubernetesAddress address =
+                    KubernetesAddress.of(new OpenRequest(uri, Duration.ofSeconds(1), TimeSource.system()));
             assertThat(address.namespace() + address.prefix()).matches("[a-z0-9-]+");
         } catch (IllegalArgumentException e) {
             RefusalChecks.check(e);
@@ -47,7 +53,7 @@ class KubernetesFuzzTest {
                     server: !!str https://[::1]:6443/a/
                     certificate-authority-data: |
                       YQ==
-                """, "a: !!binary x", "a: \"\\UFFFFFFFF\"", "&a [*a]: b", "[".repeat(20_000), "");
+                """, "a: !!binary x", "a: \"\\UFFFFFFFF\"", "&a [*a]: b", "&a {<<: *a}", "[".repeat(20_000), "");
     }
 
     @MethodSource("kubeconfigs")
@@ -61,6 +67,38 @@ class KubernetesFuzzTest {
             assertThat(e).hasMessageContaining("kubeconfig=");
         } finally {
             Files.delete(file);
+        }
+    }
+
+    static Stream<byte[]> proxies() {
+        return bytes("http://me:p%40ss@[::1]:3128/", "socks5://a", "http://%:%@a", "10.0.0.0/999,*.a:1,::/0,/,[");
+    }
+
+    @MethodSource("proxies")
+    @FuzzTest
+    void theProxyVariablesAlwaysLeaveTheDirectRoute(byte[] bytes) {
+        String text = new String(bytes, UTF_8);
+        for (String proxy : List.of(text, "proxy.invalid")) {
+            assertThat(ProcessProxy.routesTo(
+                            new HostPort("192.0.2.1", 443), Map.of("HTTPS_PROXY", proxy, "NO_PROXY", text)))
+                    .endsWith(Route.DIRECT);
+        }
+    }
+
+    static Stream<byte[]> credentials() {
+        return bytes("{\"status\":{\"token\":\"t\",\"expirationTimestamp\":\"2030-01-01T00:00:00+01:00\"}}", "{}");
+    }
+
+    @MethodSource("credentials")
+    @FuzzTest
+    void aPluginsOutputIsReadOrRefused(byte[] bytes) {
+        PluginRun neverStarted = new PluginRun(new PluginRun.Command(List.of("plugin"), Map.of(), ""));
+        try {
+            LoginSource.Identity identity =
+                    neverStarted.parse(Node.ofJson(new String(bytes, UTF_8))).identity();
+            assertThat(identity.token() + identity.certificate()).isNotEmpty();
+        } catch (BackendUnavailableException e) {
+            assertThat(e).hasMessageEndingWith("command=plugin");
         }
     }
 

@@ -1,0 +1,165 @@
+package io.locker.kubernetes;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.kubernetes.LoginSource.Identity;
+import io.locker.kubernetes.PluginRun.Command;
+import io.locker.kubernetes.PluginRun.Credential;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps what a credential plugin has returned, and decides when it runs again. One run at a time serves all callers.
+ * Expiry is judged by the API server's clock. This class is thread-safe, and never waits while it holds its monitor.
+ */
+final class CredentialPlugin implements AutoCloseable {
+    /** The plugin runs in the background this long before the expiry, so that no heartbeat waits for it. */
+    private static final Duration RENEW_AHEAD = Duration.ofMinutes(1);
+
+    /** The pause between runs that bring no usable credential. Plugins often return their cached one to the end. */
+    private static final long PAUSE = Duration.ofSeconds(10).toNanos();
+
+    private static final long MIN_RUN_LIMIT = Duration.ofMinutes(1).toNanos();
+
+    private final TimeSource time;
+    private final long patience;
+    private @Nullable PluginRun run;
+    private @Nullable Command command;
+    private @Nullable Credential credential;
+    private long startedAt;
+    private boolean isRefused;
+    private boolean isClosed;
+    private Instant serverTime = Instant.EPOCH;
+    private long serverTimeAt;
+
+    CredentialPlugin(OpenRequest request) {
+        time = request.time();
+        patience = request.requestTimeout().toNanos();
+        serverTimeAt = time.nanos();
+    }
+
+    /** Returns the credentials of a command. It waits for the plugin only if there are none, or they have expired. */
+    Identity identity(Command wanted) {
+        PluginRun needed = runFor(wanted);
+        if (!isUsable()) {
+            time.await(time.nanos() + patience, needed.result());
+        }
+        Credential known = latest();
+        return (known != null ? known : resultOf(needed)).identity();
+    }
+
+    private synchronized PluginRun runFor(Command wanted) {
+        if (run == null || !wanted.equals(command)) {
+            credential = null;
+            return start(wanted);
+        }
+        Credential known = latest();
+        boolean isDue = known == null || expiresBy(known, time.nanos() + RENEW_AHEAD.toNanos());
+        boolean hasJustExpired = known != null && expiresBy(known, time.nanos()) && !expiresBy(known, startedAt);
+        return run.result().isDone() && (hasJustExpired || (isDue && hasPaused())) ? start(wanted) : run;
+    }
+
+    /**
+     * Waits for other credentials than those that the server has refused. If it refuses those too, they stay for a
+     * while, because some plugins sign a new token for an unknown user as often as they are asked.
+     */
+    void replace(Identity refused) {
+        PluginRun needed = runAfterRefusal(refused);
+        if (needed != null) {
+            time.await(time.nanos() + patience, needed.result());
+            try {
+                Credential unused = resultOf(needed);
+            } catch (BackendUnavailableException e) {
+                // The plugin has worked before, so its identity provider may only be unreachable.
+                throw new BackendUnavailableException(String.valueOf(e.getMessage()), null);
+            }
+        }
+    }
+
+    private synchronized @Nullable PluginRun runAfterRefusal(Identity refused) {
+        Credential known = latest();
+        if (run == null
+                || command == null
+                || (known != null && !known.identity().equals(refused))) {
+            return null;
+        }
+        boolean mayRun = run.result().isDone() && (!isRefused || hasPaused());
+        isRefused = true;
+        return mayRun ? start(command) : run;
+    }
+
+    /** Records that the server has accepted a request at the given time of its clock. */
+    synchronized void accepted(Instant at) {
+        isRefused = false;
+        serverTime = at;
+        serverTimeAt = time.nanos();
+    }
+
+    /** Describes the run in progress, if there is one. */
+    synchronized Optional<BackendUnavailableException> describeDelay() {
+        return Optional.ofNullable(run).filter(last -> !last.result().isDone()).map(PluginRun::unfinished);
+    }
+
+    private PluginRun start(Command wanted) {
+        if (isClosed) {
+            throw new BackendUnavailableException("The client is closed.", null);
+        }
+        PluginRun next = new PluginRun(wanted);
+        run = next;
+        command = wanted;
+        startedAt = time.nanos();
+        TimeSource.Timer limit =
+                time.at(startedAt + Math.max(patience, MIN_RUN_LIMIT), () -> Daemons.start("plugin", next::abort));
+        CompletableFuture<?> unused = next.result().whenComplete((result, failure) -> limit.cancel());
+        Daemons.start("plugin", next::run);
+        return next;
+    }
+
+    private synchronized @Nullable Credential latest() {
+        if (run != null && run.result().isDone() && !run.result().isCompletedExceptionally()) {
+            credential = run.result().join();
+        }
+        return credential;
+    }
+
+    private synchronized boolean isUsable() {
+        Credential known = latest();
+        return known != null && !expiresBy(known, time.nanos());
+    }
+
+    private boolean expiresBy(Credential known, long nanos) {
+        return known.expiry().isBefore(serverTime.plusNanos(nanos - serverTimeAt));
+    }
+
+    private boolean hasPaused() {
+        return time.nanos() - startedAt >= PAUSE;
+    }
+
+    private static Credential resultOf(PluginRun run) {
+        if (!run.result().isDone()) {
+            throw run.unfinished();
+        }
+        try {
+            return run.result().join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof BackendUnavailableException cause ? cause : e;
+        }
+    }
+
+    @Override
+    public void close() {
+        PluginRun last;
+        synchronized (this) {
+            isClosed = true;
+            last = run;
+        }
+        if (last != null) {
+            last.abort();
+        }
+    }
+}
