@@ -1,0 +1,11 @@
+package io.locker.jdbc.portable;
+
+import io.locker.testkit.VersionedStoreSubject;
+import io.locker.testkit.versioned.VersionedScaleContract;
+
+final class H2ScaleTest extends VersionedScaleContract {
+    @Override
+    protected VersionedStoreSubject createSubject() {
+        return TestDatabase.h2();
+    }
+}
