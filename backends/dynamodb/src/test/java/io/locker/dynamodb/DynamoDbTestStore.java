@@ -28,8 +28,16 @@ final class DynamoDbTestStore implements VersionedStoreSubject {
         System.setProperty("aws.disableEc2Metadata", "true");
     }
 
-    private final int port = TestServers.shared(DynaliteLaunchConfig.PLAIN).port();
+    private final int port;
     private final String namespace = UUID.randomUUID().toString();
+
+    DynamoDbTestStore() {
+        this(TestServers.shared(DynaliteLaunchConfig.PLAIN).port());
+    }
+
+    DynamoDbTestStore(int port) {
+        this.port = port;
+    }
 
     static OpenRequest request(String address, Duration timeout) {
         return new OpenRequest(BackendUri.parse(address), timeout, TimeSource.system());
