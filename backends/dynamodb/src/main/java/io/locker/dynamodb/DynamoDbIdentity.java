@@ -20,7 +20,7 @@ import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsPr
 import software.amazon.awssdk.core.SdkSystemSetting;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
-import software.amazon.awssdk.utils.IoUtils;
+import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /**
  * The credentials of one source. The SDK's default chain tries the next source if one fails, and that one may belong to
@@ -87,7 +87,7 @@ final class DynamoDbIdentity implements AwsCredentialsProvider, AutoCloseable {
                 AwsCredentialsProvider created = factory.get();
                 AwsCredentialsProvider earlier = current.compareAndExchange(null, created);
                 provider = earlier == null ? created : earlier;
-                IoUtils.closeIfCloseable(earlier == null ? null : created, null);
+                discard(earlier == null ? null : created);
             }
             AwsCredentials credentials = provider.resolveCredentials();
             mayRecover = true;
@@ -103,6 +103,12 @@ final class DynamoDbIdentity implements AwsCredentialsProvider, AutoCloseable {
     /** Forgets the credentials. A later request reads the same source again. */
     @Override
     public void close() {
-        IoUtils.closeIfCloseable(current.getAndSet(null), null);
+        discard(current.getAndSet(null));
+    }
+
+    private static void discard(@Nullable AwsCredentialsProvider provider) {
+        if (provider instanceof SdkAutoCloseable closeable) {
+            closeable.close();
+        }
     }
 }

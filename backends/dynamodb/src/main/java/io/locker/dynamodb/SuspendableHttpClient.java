@@ -35,6 +35,7 @@ import software.amazon.awssdk.utils.ProxyConfigProvider;
  *
  * <p>A failure before the request's body was sent is a {@link ConnectException}. This class is thread-safe.
  */
+@SuppressWarnings("deprecation") // an application's version of the SDK may lack the successor, apache5-client
 final class SuspendableHttpClient implements SdkHttpClient {
     /** Less than the usual idle timeouts of servers, whose close could otherwise cross a write. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(4);
