@@ -88,6 +88,6 @@ final class CommonOptions {
     Locker open() {
         Supplier<Locker> earlier = attempt;
         attempt = null;
-        return earlier == null ? CliLockerFactory.openExisting(at, LEASE) : earlier.get();
+        return earlier == null ? CliLockerFactory.openExisting(at, CliLockerFactory.lease(LEASE)) : earlier.get();
     }
 }

@@ -179,7 +179,8 @@ public final class JobHistoryStore {
 
     private Hold acquire(LockName job) throws InterruptedException {
         return locker.lock(JobHistory.lockOf(job).value())
-                .acquire(AcquireOptions.within(CliLockerFactory.REQUEST_TIMEOUT).purpose("job history"));
+                .acquire(
+                        AcquireOptions.within(CliLockerFactory.requestTimeout()).purpose("job history"));
     }
 
     /** Refuses to replace a value that a program, or a later version of the command, has attached. */

@@ -35,7 +35,7 @@ record TerminationSchedule(Duration lease, Duration killAfter) {
         Duration sure = lease.minusNanos(SessionLifecycle.marginOf(lease))
                 .minus(lease.dividedBy(12))
                 .minus(danger())
-                .minus(CliLockerFactory.REQUEST_TIMEOUT)
+                .minus(CliLockerFactory.requestTimeout())
                 .minus(LONGEST_PAUSE);
         return greatest(sure, Duration.ZERO);
     }

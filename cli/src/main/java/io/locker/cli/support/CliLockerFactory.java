@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /** A factory for the command's clients, which determines the backend's address and the holder name. */
 public final class CliLockerFactory {
     private static final String DEFAULT_ADDRESS = "file:";
-    /** The timeout for a single request. */
-    public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final String TIMEOUT_VARIABLE = "LOCKER_REQUEST_TIMEOUT";
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final int LONGEST_HOST = 150;
 
@@ -78,12 +78,44 @@ public final class CliLockerFactory {
                         mayCreate ? provider.open(request(uri)) : provider.openExisting(request(uri)), options(lease)));
     }
 
+    /**
+     * Returns the timeout for a single request.
+     *
+     * @return the time in {@code LOCKER_REQUEST_TIMEOUT}, or else 5 s
+     * @throws CommandException if the variable is invalid
+     */
+    public static Duration requestTimeout() {
+        String set = System.getenv(TIMEOUT_VARIABLE);
+        if (set == null || set.isBlank()) {
+            return DEFAULT_TIMEOUT;
+        }
+        try {
+            Duration timeout = Durations.parse(TIMEOUT_VARIABLE, set.strip());
+            return new LockerOptions(DEFAULT_TIMEOUT, timeout, holder(), TimeSource.system()).requestTimeout();
+        } catch (CommandException | IllegalArgumentException e) {
+            throw new CommandException(
+                    ExitCode.CONFIGURATION,
+                    "LOCKER_REQUEST_TIMEOUT must be a time from 10ms to 10m, such as 20s. found=" + set);
+        }
+    }
+
+    /**
+     * Returns the lease of a command that has no option for it.
+     *
+     * @param usual the lease for a backend that responds quickly
+     * @return that lease, or the request timeout if it is longer
+     */
+    public static Duration lease(Duration usual) {
+        Duration timeout = requestTimeout();
+        return timeout.compareTo(usual) > 0 ? timeout : usual;
+    }
+
     private static LockerOptions options(Duration lease) {
-        return new LockerOptions(lease, REQUEST_TIMEOUT, holder(), TimeSource.system()).withKeptLocks(false);
+        return new LockerOptions(lease, requestTimeout(), holder(), TimeSource.system()).withKeptLocks(false);
     }
 
     private static OpenRequest request(BackendUri uri) {
-        return new OpenRequest(uri, REQUEST_TIMEOUT, TimeSource.system());
+        return new OpenRequest(uri, requestTimeout(), TimeSource.system());
     }
 
     private static BackendProvider provider(BackendUri uri) {

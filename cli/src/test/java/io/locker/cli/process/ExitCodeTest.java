@@ -142,6 +142,16 @@ final class ExitCodeTest extends CommandTest {
             assertThat(locker.exitCode()).isEqualTo(78);
             assertThat(locker.err()).contains("address=nonsense");
         }
+
+        @Test
+        void namesARequestTimeoutThatIsOutOfRange() {
+            TestProcess locker = start(
+                    List.of(Installation.shared().command().get(0), "run", "a", "--", "true"),
+                    Map.of("LOCKER_REQUEST_TIMEOUT", "11m"),
+                    Redirect.PIPE);
+            assertThat(locker.exitCode()).isEqualTo(78);
+            assertThat(locker.err()).contains("LOCKER_REQUEST_TIMEOUT", "found=11m");
+        }
     }
 
     @Nested
