@@ -15,7 +15,7 @@ public final class TableProvider implements BackendProvider {
     @Override
     public Backend open(OpenRequest request) {
         request.uri().allowOnly(Set.of());
-        return VersionedBackend.open(new TableStore("jdbc:h2:" + request.uri().rest()), request);
+        return VersionedBackend.open(TableStore.at(request.uri().rest(), request.time()), request);
     }
 }
 // endregion

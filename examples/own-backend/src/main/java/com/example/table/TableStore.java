@@ -2,16 +2,24 @@ package com.example.table;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.spi.VersionedStore;
+import io.locker.spi.*;
 import java.sql.*;
-import java.time.Duration;
+import java.time.*;
 import java.util.*;
+import org.h2.jdbcx.JdbcConnectionPool;
 
 // region own-store
-record TableStore(String url) implements VersionedStore {
+record TableStore(JdbcConnectionPool pool, ServerClock serverClock) implements VersionedStore {
+    static TableStore at(String location, TimeSource time) {
+        // The network timeout frees a thread that waits on a dead connection.
+        JdbcConnectionPool pool = JdbcConnectionPool.create("jdbc:h2:" + location + ";NETWORK_TIMEOUT=10000", "", "");
+        pool.setMaxConnections(Integer.MAX_VALUE); // Locker limits the calls in progress.
+        return new TableStore(pool, new ServerClock(time, Duration.ofMillis(20)));
+    }
+
     @Override
     public Optional<Item> get(String key, Duration timeout) {
-        return run(timeout, "select * from items where id = ?", key).stream().findAny();
+        return run("select * from items where id = ?", key).stream().findAny();
     }
 
     @Override
@@ -20,21 +28,21 @@ record TableStore(String url) implements VersionedStore {
         String old = put.expectedVersion();
         String update = "update items set content = ?, version = ? where id = ? and version = ?";
         List<Item> written = old == null
-                ? run(timeout, rows("final", "insert into items values (?, ?, ?)"), put.key(), put.value(), next)
-                : run(timeout, rows("final", update), put.value(), next, put.key(), old);
+                ? run(rows("final", "insert into items values (?, ?, ?)"), put.key(), put.value(), next)
+                : run(rows("final", update), put.value(), next, put.key(), old);
         return written.stream().map(Item::version).findAny();
     }
 
     @Override
     public boolean delete(String key, String version, Duration timeout) {
         String delete = rows("old", "delete from items where id = ? and version = ?");
-        return !run(timeout, delete, key, version).isEmpty();
+        return !run(delete, key, version).isEmpty();
     }
 
     @Override
     public List<Item> list(String prefix, String after, int limit, Duration timeout) {
         String select = "select * from items where id like ? and id > ? order by id limit " + limit;
-        return run(timeout, select, prefix + "%", after);
+        return run(select, prefix + "%", after);
     }
 
     @Override
@@ -43,18 +51,32 @@ record TableStore(String url) implements VersionedStore {
     }
 
     @Override
-    public void close() {}
+    public Optional<ServerClock> clock() {
+        return Optional.of(serverClock);
+    }
+
+    @Override
+    public void readClock(Duration timeout) {
+        long sentAt = serverClock.nanos();
+        String select = "select 'now', floor(extract(epoch from current_timestamp) * 1000), ''";
+        long millis = Long.parseLong(run(select).get(0).value());
+        serverClock.observe(Instant.ofEpochMilli(millis), sentAt);
+    }
+
+    @Override
+    public void close() {
+        pool.dispose();
+    }
 
     /** Turns a write into a query for the rows that it changes. */
     private static String rows(String which, String write) {
         return "select * from " + which + " table (" + write + ")";
     }
 
-    private List<Item> run(Duration timeout, String sql, String... arguments) {
+    private List<Item> run(String sql, String... arguments) {
         List<Item> items = new ArrayList<>();
-        try (Connection connection = DriverManager.getConnection(url);
+        try (Connection connection = pool.getConnection();
                 PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setQueryTimeout((int) Math.max(1, timeout.toSeconds()));
             for (int i = 0; i < arguments.length; i++) {
                 statement.setString(i + 1, arguments[i]);
             }

@@ -1,22 +1,35 @@
 package com.example.table;
 
-import io.locker.Locker;
 import io.locker.testkit.*;
 import io.locker.testkit.contract.*;
+import java.net.InetSocketAddress;
 import java.sql.*;
-import java.util.UUID;
+import java.util.*;
+import org.h2.tools.Server;
 import org.junit.jupiter.api.*;
 
 // region own-tests
 class TableStoreTest {
+    private static Server server;
+
     private final String database = "mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
-    private final VersionedStoreSubject subject = time -> new TableStore("jdbc:h2:" + database);
+    private final VersionedStoreSubject subject = time -> TableStore.at(database, time);
+
+    @BeforeAll
+    static void startServer() throws SQLException {
+        System.setProperty("h2.bindAddress", "127.0.0.1");
+        server = Server.createTcpServer("-tcpPort", "0", "-tcpDaemon").start();
+    }
 
     TableStoreTest() throws SQLException {
         String create = "create table items (id varchar primary key, content varchar, version varchar)";
         try (Connection connection = DriverManager.getConnection("jdbc:h2:" + database)) {
             connection.createStatement().execute(create);
         }
+    }
+
+    private String location(int port) {
+        return "tcp://127.0.0.1:" + port + "/" + database;
     }
 
     @Nested
@@ -28,17 +41,29 @@ class TableStoreTest {
     }
 
     @Nested
-    @RunsReducedContract
-    class Locks extends LockContract {
+    class Outages extends VersionedOutageContract {
         @Override
-        protected LockSubject newSubject() {
-            return new VersionedLockSubject(subject);
+        protected InetSocketAddress server() {
+            return new InetSocketAddress("127.0.0.1", server.getPort());
+        }
+
+        @Override
+        protected VersionedStoreSubject createSubject(int port) {
+            return time -> TableStore.at(location(port), time);
         }
     }
 
-    @Test
-    void anAddressOpensTheBackend() {
-        Locker.open("table:" + database).close();
+    @Nested
+    class Locks extends LockContract {
+        @Override
+        protected LockSubject newSubject() {
+            return new VersionedLockSubject(subject) {
+                @Override
+                public Optional<String> address() {
+                    return Optional.of("table:" + location(server.getPort()));
+                }
+            };
+        }
     }
 }
 // endregion
