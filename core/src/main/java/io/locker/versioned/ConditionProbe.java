@@ -18,7 +18,7 @@ final class ConditionProbe {
     private static final long GRACE_MILLIS = 10_000;
 
     /** The key must outlive this many requests without a change. */
-    private static final int UNCHANGED_REQUESTS = 4;
+    private static final int UNCHANGED_REQUESTS = 3;
 
     private final VersionedStore store;
     private final Deadline deadline;
@@ -28,7 +28,8 @@ final class ConditionProbe {
     private ConditionProbe(VersionedStore store, OpenRequest request, Deadline deadline) {
         this.store = store;
         this.deadline = deadline;
-        header = new ValueHeader(UNCHANGED_REQUESTS * request.requestTimeout().toMillis() + GRACE_MILLIS, 0);
+        long timeout = request.requestTimeout().toMillis();
+        header = new ValueHeader(Math.max(UNCHANGED_REQUESTS * timeout, timeout + GRACE_MILLIS), 0);
     }
 
     /**

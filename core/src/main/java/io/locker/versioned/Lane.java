@@ -6,7 +6,7 @@ import io.locker.internal.Uninterruptibly;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -26,7 +26,7 @@ final class Lane {
     private final String fields;
     private final Semaphore places;
     private final AtomicLong pausedUntil;
-    private final Set<CompletableFuture<?>> waits = ConcurrentHashMap.newKeySet();
+    private final Map<Thread, CompletableFuture<?>> waits = new ConcurrentHashMap<>();
 
     /** Shared by all callers, so that new calls do not restart the back-off from a throttled server. */
     private final AtomicInteger failures = new AtomicInteger();
@@ -92,17 +92,17 @@ final class Lane {
 
     /** Waits for a future, and cancels it if the deadline passes or the lane closes first. */
     void await(long deadline, CompletableFuture<?> future) {
-        waits.add(future);
+        waits.put(Thread.currentThread(), future);
         if (closed || !time.await(deadline, future)) {
             future.cancel(false);
         }
-        waits.remove(future);
+        waits.remove(Thread.currentThread());
     }
 
     /** Ends all waits. Each queued caller finds the runner closed, and passes the extra place on. */
     void close() {
         closed = true;
-        waits.forEach(future -> future.cancel(false));
+        waits.values().forEach(future -> future.cancel(false));
         leave();
     }
 }
