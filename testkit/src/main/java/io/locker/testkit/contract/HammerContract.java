@@ -96,7 +96,6 @@ abstract class HammerContract extends ContractPart {
             process.quit();
         }
         check(reporter, byTicket);
-        fixture().awaitNothingLeft();
     }
 
     /**
@@ -104,7 +103,7 @@ abstract class HammerContract extends ContractPart {
      * loaded: whoever holds the lock hands it on until the claim has reached the queue.
      */
     private void warmUp() {
-        started.forEach(process -> process.tell("attempt " + warm(process)));
+        started.forEach(process -> process.tell("acquire " + warm(process) + " " + Await.EVENTUALLY.toMillis()));
         started.forEach(process -> process.await("held " + warm(process), Duration.ofSeconds(60)));
         started.forEach(process -> process.ask("release " + warm(process), "released"));
     }

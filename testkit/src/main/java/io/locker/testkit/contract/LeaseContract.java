@@ -240,8 +240,10 @@ abstract class LeaseContract extends ContractPart {
         CallCounts spent = client.faults().calls().since(before);
         long shortLeases = 1 + (System.nanoTime() - begin) / SHORT_LEASE.toNanos();
         assertThat(spent.beats()).isBetween(1L, 14 * shortLeases);
-        // To renew each of them would cost a request for each and heartbeat. A sweep may look at each once.
-        assertThat(spent.roundTrips()).isLessThan(150);
+        // To renew each of them would cost a request for each and heartbeat. A holder that gets no wake-ups reads
+        // each of its locks every ten seconds.
+        long sweeps = 1 + Duration.ofNanos(System.nanoTime() - begin).toSeconds() / 10;
+        assertThat(spent.roundTrips()).isLessThan(50 + 100 * sweeps);
         holds.forEach(Hold::close);
     }
 }
