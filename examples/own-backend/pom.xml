@@ -53,6 +53,7 @@
         <version>3.6.1</version>
         <configuration>
           <failIfNoTests>true</failIfNoTests>
+          <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
           <excludedGroups>slow</excludedGroups>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <properties>
