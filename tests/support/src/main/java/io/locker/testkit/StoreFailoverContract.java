@@ -18,6 +18,7 @@ import io.locker.testkit.server.TestCluster;
 import io.locker.testkit.server.TestServer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -72,7 +73,7 @@ public abstract class StoreFailoverContract {
 
     @Test
     final void aFrozenLeaderThatComesBackGrantsNothingTwice() throws Exception {
-        underLoad(3, cluster -> {
+        underLoad(3, StoreFailoverContract::leaderFirst, cluster -> {
             TestServer leader = cluster.leader();
             leader.freeze();
             awaitEverybody(cluster, Await.SOON);
@@ -111,6 +112,13 @@ public abstract class StoreFailoverContract {
                 leader.restart();
             }
         });
+    }
+
+    /** Returns an address with which a client that takes the servers in order starts at the leader. */
+    private static String leaderFirst(TestCluster cluster) {
+        List<Integer> ports = new ArrayList<>(cluster.ports());
+        Collections.swap(ports, 0, ports.indexOf(cluster.leader().port()));
+        return cluster.url(ports);
     }
 
     /** Returns the address for one more client, with a proxy of its own in front of each server. */
