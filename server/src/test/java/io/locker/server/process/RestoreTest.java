@@ -38,7 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 final class RestoreTest {
     private static final int FIRST_THAT_WARNS = 24;
-    private static final LockerOptions PATIENT = LockerOptions.defaults().withLease(Duration.ofMinutes(1));
+
+    /** The lease outlasts the test, however long the nodes take to start. */
+    private static final LockerOptions PATIENT = LockerOptions.defaults().withLease(Duration.ofMinutes(7));
+
     private static final Duration SHORT = Duration.ofSeconds(2);
 
     @TempDir
