@@ -1,11 +1,10 @@
 package io.locker.quarkus;
 
 import io.locker.Locker;
-import io.locker.api.LockLostException;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
-import io.locker.api.Loss;
+import io.locker.internal.LossCheck;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
@@ -15,6 +14,7 @@ import jakarta.interceptor.InvocationContext;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -88,6 +88,9 @@ final class LockedInterceptor {
                             + " the method that begins it, use REQUIRES_NEW, or set joinTransaction = true. method="
                             + method);
         }
+        if (joins) {
+            transaction.warnOfOlderTransaction(method);
+        }
         return new CountedHold(method.acquire(locker.get(), name));
     }
 
@@ -116,15 +119,11 @@ final class LockedInterceptor {
             failure = e;
         } finally {
             current.remove(hold);
-            check = LossCheck.atEndOfWork(hold);
+            check = LossCheck.atEndOfWork(List.of(hold));
             hold.leave();
         }
-        Optional<Loss> loss = check.loss();
-        if (loss.isPresent() && !(failure instanceof LockLostException)) {
-            throw new LockLostException(loss.get(), result, failure);
-        }
-        if (failure != null) {
-            throw failure;
+        if (check.failureOf(result, failure).orElse(null) instanceof Exception thrown) {
+            throw thrown;
         }
         return result;
     }

@@ -10,7 +10,11 @@ import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionScoped;
 import jakarta.transaction.TransactionSynchronizationRegistry;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 final class TransactionHolds {
+    private static final Logger LOG = System.getLogger(Locked.class.getName());
+
+    private final Set<String> warnedMethods = ConcurrentHashMap.newKeySet();
     private final HoldsByOwner holds = new HoldsByOwner();
     private final CurrentHolds current;
 
@@ -43,6 +50,18 @@ final class TransactionHolds {
     /** Returns whether the thread is in a transaction that can still commit. */
     boolean isActive() {
         return registry != null && registry.getTransactionStatus() == Status.STATUS_ACTIVE;
+    }
+
+    /** Warns once for each method, however many instances its bean has. */
+    void warnOfOlderTransaction(LockedMethod method) {
+        if (warnedMethods.add(method.toString())) {
+            LOG.log(
+                    Level.WARNING,
+                    "A @Locked method has joined a transaction that began before its lock. If that transaction has read"
+                            + " the protected data, updates can be lost. Put @Locked on the method that"
+                            + " begins it. method="
+                            + method);
+        }
     }
 
     /** Returns a hold that the thread's transaction keeps. */

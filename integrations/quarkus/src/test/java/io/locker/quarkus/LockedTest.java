@@ -17,14 +17,17 @@ import jakarta.transaction.Transaction;
 import jakarta.transaction.Transactional;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntConsumer;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -201,6 +204,22 @@ final class LockedTest {
         });
 
         assertThat(test.isLocked("order")).isFalse();
+    }
+
+    @Test
+    void joiningAnOlderTransactionGetsOneWarning() throws Exception {
+        List<String> warnings = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger(Locked.class.getName());
+        logger.setFilter(record -> !record.getMessage().contains(".joining") || warnings.add(record.getMessage()));
+        try {
+            calls.call("joining", () -> null);
+            assertThat(warnings).isEmpty();
+            calls.inNewTransaction(() -> calls.call("joining", () -> null));
+            calls.inNewTransaction(() -> calls.call("joining", () -> null));
+        } finally {
+            logger.setFilter(null);
+        }
+        assertThat(warnings).singleElement().asString().contains("began before its lock");
     }
 
     @Test
