@@ -24,6 +24,7 @@
     <flyway.version>11.7.2</flyway.version>
     <hibernate.version>6.6.53.Final</hibernate.version>
     <jakarta-annotation.version>2.1.1</jakarta-annotation.version>
+    <jakarta-servlet.version>6.0.0</jakarta-servlet.version>
     <liquibase.version>4.31.1</liquibase.version>
     <micrometer.version>1.15.7</micrometer.version>
     <reactor.version>3.7.14</reactor.version>

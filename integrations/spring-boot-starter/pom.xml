@@ -21,6 +21,7 @@
     <spring-data-mongodb.version>4.5.7</spring-data-mongodb.version>
     <boot-mongodb.version>5.5.2</boot-mongodb.version>
     <newest-boot.version>4.2.1</newest-boot.version>
+    <newest-servlet.version>6.1.0</newest-servlet.version>
   </properties>
 
   <dependencies>
@@ -207,6 +208,12 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.servlet</groupId>
+      <artifactId>jakarta.servlet-api</artifactId>
+      <version>${jakarta-servlet.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.hibernate.orm</groupId>
@@ -407,6 +414,7 @@
                     <exclude>org.springframework.data</exclude>
                     <exclude>org.hibernate.*</exclude>
                     <exclude>jakarta.persistence</exclude>
+                    <exclude>jakarta.servlet</exclude>
                     <exclude>org.jboss.logging</exclude>
                   </classpathDependencyExcludes>
                   <additionalClasspathDependencies>
@@ -420,6 +428,21 @@
                           <artifactId>spring-boot-starter-logging</artifactId>
                         </exclusion>
                       </exclusions>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-webmvc</artifactId>
+                      <version>${newest-boot.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>org.springframework.boot</groupId>
+                      <artifactId>spring-boot-test</artifactId>
+                      <version>${newest-boot.version}</version>
+                    </dependency>
+                    <dependency>
+                      <groupId>jakarta.servlet</groupId>
+                      <artifactId>jakarta.servlet-api</artifactId>
+                      <version>${newest-servlet.version}</version>
                     </dependency>
                   </additionalClasspathDependencies>
                 </configuration>

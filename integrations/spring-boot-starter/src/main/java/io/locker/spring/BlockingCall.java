@@ -4,7 +4,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockTimeoutException;
 import io.locker.internal.DaemonThreads;
-import java.util.ArrayList;
+import io.locker.internal.LossCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -41,7 +41,6 @@ final class BlockingCall {
     private final LockedMethod method;
     private final ProxyMethodInvocation call;
     private final CallHolds locks;
-    private final List<PersistenceContexts.Scope> scopes = new ArrayList<>();
 
     /** Whether the method's transaction began before its locks were granted. */
     private boolean olderTransaction;
@@ -106,6 +105,9 @@ final class BlockingCall {
             started = true;
         }
         locks.entered().forEach(TransactionHoldBinder::join);
+        if (olderTransaction && locks.acquiredAny()) {
+            method.callersTransaction().warnOfMongoTransaction();
+        }
         // The guard waits for an earlier holder's commit, so it must precede the refresh.
         if (method.annotation().guard()) {
             guard.check(holds());
@@ -121,31 +123,8 @@ final class BlockingCall {
     }
 
     private @Nullable Object proceedWithCurrentEntities(MethodInvocation inner) throws Throwable {
-        List<PersistenceContexts.Scope> opened = PersistenceContexts.scopes(olderTransaction);
-        scopes.addAll(opened);
-        try {
-            opened.forEach(scope -> scope.enter(inner.getArguments()));
-            Object result;
-            try {
-                result = proceed(inner);
-            } catch (Exception failure) {
-                checkWritesDespite(opened, failure);
-                throw failure;
-            }
-            opened.forEach(PersistenceContexts.Scope::checkWrites);
-            return result;
-        } finally {
-            opened.forEach(PersistenceContexts.Scope::exit);
-        }
-    }
-
-    /** The transaction may still commit: after a checked exception, or if the caller catches it. */
-    private static void checkWritesDespite(List<PersistenceContexts.Scope> opened, Exception failure) {
-        try {
-            opened.forEach(PersistenceContexts.Scope::checkWrites);
-        } catch (RuntimeException lostUpdate) {
-            failure.addSuppressed(lostUpdate);
-        }
+        return method.entityRules()
+                .apply(locks.describeCall(olderTransaction), inner.getArguments(), () -> proceed(inner));
     }
 
     private @Nullable Object proceed(MethodInvocation inner) throws Throwable {
@@ -176,7 +155,7 @@ final class BlockingCall {
     @Nullable
     Object run() throws Throwable {
         try {
-            locks.enterAll();
+            locks.enterUnlessTried();
             return runLocked();
         } catch (LockTimeoutException busy) {
             if (locks.awaited() == null) {
@@ -204,7 +183,7 @@ final class BlockingCall {
                 locks.entered().forEach(TransactionHoldBinder::join);
             }
             call.setUserAttribute(ATTRIBUTE, this);
-            result = proceedAndGiveBack();
+            result = method.proceed(call, holds());
             if (result instanceof CompletionStage<?> work
                     && !work.toCompletableFuture().isDone()) {
                 return holdUntilDone(work.toCompletableFuture());
@@ -219,18 +198,6 @@ final class BlockingCall {
             locks.entered().forEach(ReentrantHold::leave);
         }
         return outcome(check, result, failure);
-    }
-
-    private @Nullable Object proceedAndGiveBack() throws Throwable {
-        Object result;
-        try {
-            result = method.proceed(call, holds());
-        } catch (Throwable failure) {
-            scopes.forEach(scope -> scope.giveBack(null, false));
-            throw failure;
-        }
-        scopes.forEach(scope -> scope.giveBack(result, true));
-        return result;
     }
 
     private static @Nullable Object outcome(LossCheck check, @Nullable Object result, @Nullable Throwable failure)

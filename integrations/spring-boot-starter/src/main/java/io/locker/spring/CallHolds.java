@@ -1,9 +1,14 @@
 package io.locker.spring;
 
 import io.locker.api.Hold;
+import io.locker.api.LockLostException;
 import io.locker.api.LockName;
+import io.locker.spring.jpa.EntityRules;
+import io.locker.spring.jpa.PersistenceContexts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The locks of one {@link BlockingCall}: waits for them, and sees to it that the wait does not block the database. */
@@ -18,11 +23,26 @@ final class CallHolds {
     private @Nullable LockName awaited;
     private PoolDeadlocks.@Nullable ConnectingHolder connecting;
 
+    /** The holds that this call acquired rather than re-entered. */
+    private final List<Hold> own = new ArrayList<>();
+
+    /** What the persistence contexts contained at the grant, if that came before argument binding. */
+    private @Nullable Set<Object> loadedBeforeBinding;
+
+    private @Nullable Exception failureBeforeBinding;
+
+    /** Whether data may have been read under the locks, so that the call must not release and acquire them again. */
+    private boolean inUse;
+
     CallHolds(LockedMethod method, List<LockRequest> requests, CurrentHolds currentHolds, PoolDeadlocks poolDeadlocks) {
         this.method = method;
         this.requests = requests;
         this.currentHolds = currentHolds;
         this.poolDeadlocks = poolDeadlocks;
+    }
+
+    LockedMethod method() {
+        return method;
     }
 
     List<ReentrantHold> entered() {
@@ -46,6 +66,78 @@ final class CallHolds {
     @Nullable
     LockName awaited() {
         return awaited;
+    }
+
+    /**
+     * Enters the locks of a web handler. A failure is kept for the call, because a fallback needs the bound arguments.
+     *
+     * @param mayLoad whether binding may read what the locks protect
+     * @param needsConnection whether to take open-in-view's connection now, while the call can still give way
+     */
+    void enterBeforeBinding(boolean mayLoad, boolean needsConnection) {
+        try {
+            enterAll();
+            if (needsConnection) {
+                connect();
+            } else if (mayLoad) {
+                connectIfContended();
+            }
+            if (!isComplete()) {
+                enterAll();
+            }
+            inUse = mayLoad;
+            loadedBeforeBinding = PersistenceContexts.contents();
+        } catch (InterruptedException | RuntimeException e) {
+            failureBeforeBinding = e;
+        } finally {
+            if (loadedBeforeBinding == null) {
+                abandon();
+            }
+        }
+    }
+
+    /** Enters the locks, or else takes over the outcome of {@link #enterBeforeBinding}. */
+    void enterUnlessTried() throws Exception {
+        if (failureBeforeBinding != null) {
+            throw failureBeforeBinding;
+        }
+        if (loadedBeforeBinding == null) {
+            enterAll();
+            return;
+        }
+        try {
+            holds().forEach(Hold::check);
+        } catch (RuntimeException lostDuringBinding) {
+            abandon();
+            throw lostDuringBinding;
+        }
+    }
+
+    /** Releases the locks of a method that has not run, and so has not earned its {@code holdAtLeast}. */
+    void abandon() {
+        try {
+            if (!method.releasesAtOnce()) {
+                own.forEach(CallHolds::dropMinimumHoldTime);
+            }
+        } finally {
+            leaveAll();
+        }
+    }
+
+    private static void dropMinimumHoldTime(Hold hold) {
+        try {
+            hold.extend(Duration.ofMinutes(1), Duration.ZERO);
+        } catch (LockLostException | IllegalStateException hasEnded) {
+            // Only a live hold can be changed.
+        }
+    }
+
+    EntityRules.Call describeCall(boolean olderTransaction) {
+        // The guard may have waited for the commit of an earlier holder, which binding has not seen.
+        Set<Object> older = loadedBeforeBinding == null || method.annotation().guard()
+                ? PersistenceContexts.contents()
+                : loadedBeforeBinding;
+        return new EntityRules.Call(older, olderTransaction, !acquiredAny(), loadedBeforeBinding != null);
     }
 
     /** Enters all locks or none. All waits of the call share its wait time. */
@@ -79,6 +171,7 @@ final class CallHolds {
             ReentrantHold held = currentHolds.acquire(request);
             awaited = null;
             acquired++;
+            own.add(held.hold());
             return held;
         } finally {
             if (occupiesConnection) {
@@ -101,7 +194,7 @@ final class CallHolds {
      * released to end a deadlock with the pool. That happens at most once, and only to locks that this call acquired.
      */
     void startConnecting() {
-        if (acquired == requests.size() && isComplete() && method.releasesAtOnce() && !isConnected()) {
+        if (!inUse && acquired == requests.size() && isComplete() && method.releasesAtOnce() && !isConnected()) {
             List<ReentrantHold> all = List.copyOf(entered);
             connecting = poolDeadlocks.connecting(names(), () -> all.forEach(ReentrantHold::leave));
         }
@@ -117,7 +210,13 @@ final class CallHolds {
 
     /** Takes open-in-view's connection ahead of a method without a transaction, if waiters compete for the pool. */
     void connectIfContended() {
-        if (poolDeadlocks.hasConnectedWaiters(names()) && !isConnected()) {
+        if (poolDeadlocks.hasConnectedWaiters(names())) {
+            connect();
+        }
+    }
+
+    private void connect() {
+        if (!isConnected()) {
             startConnecting();
             try {
                 PersistenceContexts.connect();
@@ -127,7 +226,7 @@ final class CallHolds {
         }
     }
 
-    private List<LockName> names() {
+    List<LockName> names() {
         return requests.stream().map(LockRequest::name).toList();
     }
 }

@@ -1,7 +1,5 @@
 package io.locker.spring;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,16 +12,15 @@ import org.springframework.util.ClassUtils;
  * noticing.
  */
 final class CallersTransaction {
-    private static final Logger LOG = System.getLogger(Locked.class.getName());
+    private static final String MONGO_SESSION = "org.springframework.data.mongodb.MongoResourceHolder";
     private static final boolean HAS_TRANSACTIONS = isPresent("org.springframework.transaction.TransactionManager");
     private static final boolean HAS_JDBC = isPresent("org.springframework.jdbc.datasource.ConnectionHolder");
 
-    private final String method;
-    private final AtomicBoolean warned = new AtomicBoolean();
+    private final MethodWarnings warnings;
     private final AtomicBoolean defaultIsolationRead = new AtomicBoolean();
 
-    CallersTransaction(String method) {
-        this.method = method;
+    CallersTransaction(MethodWarnings warnings) {
+        this.warnings = warnings;
     }
 
     private static boolean isPresent(String className) {
@@ -41,9 +38,6 @@ final class CallersTransaction {
 
     /** Warns if the thread's transaction reads from a snapshot. The database is asked for its default only once. */
     void warnOfSnapshot() {
-        if (warned.get()) {
-            return;
-        }
         Integer declared = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
         if (declared == null
                 ? HAS_JDBC && !defaultIsolationRead.getAndSet(true) && Jdbc.isRepeatableRead()
@@ -59,10 +53,17 @@ final class CallersTransaction {
                 + " can be lost. Put @Locked on the method that begins the transaction.");
     }
 
-    private void warn(String text) {
-        if (!warned.getAndSet(true)) {
-            LOG.log(Level.WARNING, text + " method=" + method);
+    /** A MongoDB transaction reads from a snapshot, and notices a conflict only on the documents that it writes. */
+    void warnOfMongoTransaction() {
+        if (TransactionSynchronizationManager.getResourceMap().values().stream()
+                .anyMatch(resource -> resource.getClass().getName().equals(MONGO_SESSION))) {
+            warn("A @Locked method has joined a MongoDB transaction, so it may read documents that are older than its"
+                    + " lock. Put @Locked on the method that begins the transaction.");
         }
+    }
+
+    private void warn(String text) {
+        warnings.warn(text, "");
     }
 
     /** The part that needs spring-jdbc. */

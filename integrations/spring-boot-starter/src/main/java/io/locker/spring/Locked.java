@@ -18,6 +18,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <ul>
  *   <li>The lock is taken before the method's transaction begins. It is released after that transaction, or the
  *       caller's, has ended. If the hold is lost before the commit, the transaction is rolled back.
+ *   <li>A Spring MVC handler takes the lock before {@code @ModelAttribute} methods and argument binding run, if the
+ *       name needs only the path, request parameters or headers.
  *   <li>With {@code @Async}, the task's thread takes the lock. If the method returns a {@code CompletionStage}, the
  *       lock is held until that completes. A {@code Mono} or {@code Flux} takes it for each subscription, without
  *       blocking.
@@ -66,9 +68,10 @@ public @interface Locked {
     boolean guard() default false;
 
     /**
-     * Says whether the method sees the current state of the JPA entities that it uses, even if the caller loaded them
-     * before the lock was granted. If it cannot, and a write would lose an update, the call throws an
-     * {@code OptimisticLockingFailureException}. Entities that no other writer has changed are not touched.
+     * Says whether Locker looks after JPA entities that were loaded before the lock was granted. It copies newer basic
+     * columns into those that the method uses, unless they have a version, an unflushed change or a load callback. Any
+     * other write that is certain to lose an update throws an {@code OptimisticLockingFailureException}. Collections
+     * and associations are never refreshed, so take the lock before loading wherever possible.
      *
      * @return whether to refresh entities and check their writes
      */

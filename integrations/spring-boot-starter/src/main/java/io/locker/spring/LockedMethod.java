@@ -7,19 +7,22 @@ import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
+import io.locker.spring.jpa.EntityRules;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
@@ -37,12 +40,25 @@ final class LockedMethod {
     private final AcquireOptions options;
     private final @Nullable Method fallback;
     private final CallersTransaction callersTransaction;
+    private final EntityRules entityRules;
+    private final HandlerSignature handler;
+    private final boolean transactional;
 
     /** Throws an {@link IllegalStateException} that names the method if the annotation cannot work there. */
-    LockedMethod(Method method, Class<?> beanClass, Locked locked, Environment environment, BeanFactory beans) {
+    LockedMethod(
+            Method method,
+            Class<?> beanClass,
+            Locked locked,
+            Environment environment,
+            ConfigurableListableBeanFactory beans) {
         this.method = method;
         this.locked = locked;
-        callersTransaction = new CallersTransaction(ClassUtils.getQualifiedMethodName(method, beanClass));
+        MethodWarnings warnings = new MethodWarnings(ClassUtils.getQualifiedMethodName(method, beanClass));
+        callersTransaction = new CallersTransaction(warnings);
+        boolean refreshVersioned = Binder.get(environment)
+                .bind("locker.refresh-versioned", Boolean.class)
+                .orElse(false);
+        entityRules = new EntityRules(warnings::warn, beans, refreshVersioned);
         try {
             require(
                     (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL)) == 0,
@@ -65,6 +81,10 @@ final class LockedMethod {
             options = readTimes(locked, environment)
                     .purpose(StringUtils.truncate(beanClass.getSimpleName() + "." + method.getName()));
             fallback = findFallback(method, beanClass, locked);
+            transactional = TransactionHoldBinder.isTransactional(method, beanClass);
+            Set<Integer> nameParameters = new TreeSet<>();
+            names.forEach(name -> nameParameters.addAll(name.usedPositions()));
+            handler = new HandlerSignature(method, beanClass, nameParameters, warnings);
         } catch (RuntimeException e) {
             throw refusal(method, String.valueOf(e.getMessage()), e);
         }
@@ -160,6 +180,18 @@ final class LockedMethod {
         return suspendsTransaction;
     }
 
+    boolean isTransactional() {
+        return transactional;
+    }
+
+    EntityRules entityRules() {
+        return entityRules;
+    }
+
+    HandlerSignature handler() {
+        return handler;
+    }
+
     CallersTransaction callersTransaction() {
         return callersTransaction;
     }
@@ -178,10 +210,10 @@ final class LockedMethod {
     }
 
     /** Returns the locks of one call, sorted by name so that two calls cannot deadlock. */
-    List<LockRequest> requestsFor(MethodInvocation call, Locker locker) {
+    List<LockRequest> requestsFor(@Nullable Object[] arguments, Locker locker) {
         Map<LockName, LockRequest> requests = new TreeMap<>();
         for (NameTemplate template : names) {
-            for (LockName name : template.expand(call.getArguments(), locked.all().length > 0)) {
+            for (LockName name : template.expand(arguments, locked.all().length > 0)) {
                 requests.putIfAbsent(
                         name, new LockRequest(locker, name, locked, options.nameTemplate(template.text())));
             }

@@ -3,7 +3,6 @@ package io.locker.spring;
 import io.locker.Locker;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +45,8 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             "org.springframework.transaction.interceptor.TransactionInterceptor";
 
     private final transient Map<MethodClassKey, LockedMethod> methods = new ConcurrentHashMap<>();
+    private final transient Map<MethodClassKey, LockedMethod> implementations = new ConcurrentHashMap<>();
+    private final transient EarlyHolds earlyHolds = new EarlyHolds();
     private final transient Map<String, Object> earlyProxies = new ConcurrentHashMap<>();
     private final transient Advisor locking = advisorOf(call -> invoke(call, false));
     private final transient PoolDeadlocks poolDeadlocks = BlockingCall.newPoolDeadlocks();
@@ -190,17 +191,19 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         proxy.addAdvisor(afterRetry, lockingPerAttempt);
     }
 
-    private LockedMethod parsed(Method called, Class<?> beanClass) {
+    /** Returns one instance for a method, whichever of its declarations was called. */
+    LockedMethod parsed(Method called, Class<?> beanClass) {
         return methods.computeIfAbsent(new MethodClassKey(called, beanClass), key -> {
             // The methods of a JDK proxy are final, and their parameters have no names.
             Method method = Proxy.isProxyClass(beanClass)
                     ? ClassUtils.getInterfaceMethodIfPossible(called, beanClass)
                     : AopUtils.getMostSpecificMethod(called, beanClass);
-            Locked locked = AnnotatedElementUtils.findMergedAnnotation(method, Locked.class);
-            if (locked == null) {
-                locked = Objects.requireNonNull(AnnotatedElementUtils.findMergedAnnotation(called, Locked.class));
-            }
-            return new LockedMethod(method, beanClass, locked, environment, beans);
+            Locked locked = Objects.requireNonNullElseGet(
+                    AnnotatedElementUtils.findMergedAnnotation(method, Locked.class),
+                    () -> AnnotatedElementUtils.findMergedAnnotation(called, Locked.class));
+            return implementations.computeIfAbsent(
+                    new MethodClassKey(method, beanClass),
+                    same -> new LockedMethod(method, beanClass, locked, environment, beans));
         });
     }
 
@@ -211,15 +214,24 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         if (method.acquiresPerAttempt() != insideRetry) {
             return call.proceed();
         }
-        List<LockRequest> requests = method.requestsFor(call, locker.obtain());
         return switch (method.returnKind()) {
-            case VALUE -> blockingCall(method, call, requests).run();
-            case FUTURE -> blockingCall(method, call, requests).runForFuture();
-            case MONO, FLUX -> new ReactiveCall(method, call, requests).assemble();
+            case VALUE -> blockingCall(method, call).run();
+            case FUTURE -> blockingCall(method, call).runForFuture();
+            case MONO, FLUX ->
+                new ReactiveCall(method, call, method.requestsFor(call.getArguments(), locker.obtain())).assemble();
         };
     }
 
-    private BlockingCall blockingCall(LockedMethod method, ProxyMethodInvocation call, List<LockRequest> requests) {
-        return new BlockingCall(method, call, new CallHolds(method, requests, holds.obtain(), poolDeadlocks));
+    private BlockingCall blockingCall(LockedMethod method, ProxyMethodInvocation call) {
+        return new BlockingCall(method, call, earlyHolds.takeOr(holdsFor(method, call.getArguments())));
+    }
+
+    /** Returns the locks that a call needs, without entering them. */
+    CallHolds holdsFor(LockedMethod method, @Nullable Object[] arguments) {
+        return new CallHolds(method, method.requestsFor(arguments, locker.obtain()), holds.obtain(), poolDeadlocks);
+    }
+
+    EarlyHolds earlyHolds() {
+        return earlyHolds;
     }
 }

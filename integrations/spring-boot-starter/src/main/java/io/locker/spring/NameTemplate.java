@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ final class NameTemplate {
     private final Expression template;
     private final List<Expression> parts;
     private final Map<String, Integer> positions = new LinkedHashMap<>();
+    private final Set<Integer> usedPositions = new TreeSet<>();
 
     /** Refuses a text that cannot give a name, or that would give the same for all arguments by mistake. */
     NameTemplate(String text, Method method, BeanFactory beans) {
@@ -96,9 +99,17 @@ final class NameTemplate {
                             + " found=" + text
                             + " arguments=" + positions.keySet());
         }
+        if (node instanceof VariableReference && positions.containsKey(text.substring(1))) {
+            usedPositions.add(positions.get(text.substring(1)));
+        }
         for (int at = 0; at < node.getChildCount(); at++) {
             checkReferences(node.getChild(at), leftmost && at == 0);
         }
+    }
+
+    /** Returns the positions of the arguments that the expressions refer to. */
+    Set<Integer> usedPositions() {
+        return usedPositions;
     }
 
     String text() {

@@ -2,6 +2,7 @@ package io.locker.spring;
 
 import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
+import io.locker.internal.LossCheck;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -45,9 +45,9 @@ enum ReturnKind {
         }
         Class<?> type = method.getReturnType();
         refuseLazyContent(ResolvableType.forMethodReturnType(method, beanClass));
-        boolean async = AnnotatedElementUtils.hasAnnotation(method, Async.class)
-                || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
-        if (type == CompletableFuture.class || type == CompletionStage.class || (type == Future.class && async)) {
+        if (type == CompletableFuture.class
+                || type == CompletionStage.class
+                || (type == Future.class && isAsync(method, beanClass))) {
             return FUTURE;
         }
         // By name, since Reactor may be missing.
@@ -56,6 +56,17 @@ enum ReturnKind {
             case "reactor.core.publisher.Flux" -> FLUX;
             default -> valueUnlessLazy(type);
         };
+    }
+
+    private static boolean isAsync(Method method, Class<?> beanClass) {
+        return AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(beanClass, Async.class);
+    }
+
+    /** Returns false if a task or a subscription takes the method's lock. */
+    static boolean locksOnCallersThread(Method method, Class<?> beanClass) {
+        ReturnKind kind = of(method, beanClass);
+        return (kind == VALUE || kind == FUTURE) && !isAsync(method, beanClass);
     }
 
     /** Refuses types such as {@code ResponseEntity<Flux<T>>}, whose content is evaluated after the release. */

@@ -1,6 +1,7 @@
 package io.locker.spring;
 
 import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.NoTransactionException;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
@@ -35,10 +36,17 @@ final class TransactionHoldBinder {
         return PRESENT && Attributes.suspend(method, beanClass);
     }
 
+    static boolean isTransactional(Method method, Class<?> beanClass) {
+        return PRESENT && Attributes.of(method, beanClass) != null;
+    }
+
     private static final class Attributes {
+        static @Nullable TransactionAttribute of(Method method, Class<?> beanClass) {
+            return new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method, beanClass);
+        }
+
         static boolean suspend(Method method, Class<?> beanClass) {
-            TransactionAttribute attribute =
-                    new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method, beanClass);
+            TransactionAttribute attribute = of(method, beanClass);
             return attribute != null
                     && (attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRES_NEW
                             || attribute.getPropagationBehavior() == TransactionDefinition.PROPAGATION_NOT_SUPPORTED);

@@ -2,19 +2,19 @@ package io.locker.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
 import com.zaxxer.hikari.HikariDataSource;
-import java.util.List;
+import io.locker.testkit.server.MongoLaunchConfig;
+import io.locker.testkit.server.TestServers;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.logging.Handler;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
 import javax.sql.DataSource;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.annotation.Bean;
+import org.springframework.data.mongodb.MongoTransactionManager;
+import org.springframework.data.mongodb.core.SimpleMongoClientDatabaseFactory;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.reactive.TransactionContext;
@@ -23,22 +23,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 import reactor.core.publisher.Mono;
 
 class CallersTransactionTest {
-    private final Logger logger = Logger.getLogger(Locked.class.getName());
-    private final List<String> warnings = new CopyOnWriteArrayList<>();
-    private final Handler handler = new Handler() {
-        @Override
-        public void publish(LogRecord record) {
-            if (record.getMessage().contains(Work.class.getName())) {
-                warnings.add(record.getMessage());
-            }
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-    };
+    @AutoClose
+    private final LoggedWarnings warnings = new LoggedWarnings();
 
     @AutoClose
     private final TestApplication application = new TestApplication(Work.class);
@@ -63,35 +49,25 @@ class CallersTransactionTest {
         }
     }
 
-    @BeforeEach
-    void listen() {
-        logger.addHandler(handler);
-    }
-
-    @AfterEach
-    void stopListening() {
-        logger.removeHandler(handler);
-    }
-
     @Test
     void anOlderSnapshotIsReportedOnceForEachMethod() {
         var transaction = new TransactionTemplate(new DataSourceTransactionManager(application.bean(DataSource.class)));
         work.blocking();
         transaction.setIsolationLevel(TransactionDefinition.ISOLATION_READ_COMMITTED);
         transaction.executeWithoutResult(status -> work.blocking());
-        assertThat(warnings).isEmpty();
+        assertThat(warnings.all()).isEmpty();
 
         transaction.setIsolationLevel(TransactionDefinition.ISOLATION_DEFAULT);
         transaction.executeWithoutResult(status -> work.blocking());
         transaction.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
         transaction.executeWithoutResult(status -> work.blocking());
-        assertThat(warnings).singleElement().asString().contains("REPEATABLE READ", "Work.blocking");
+        assertThat(warnings.all()).singleElement().asString().contains("REPEATABLE READ", "Work.blocking");
     }
 
     @Test
     void anOuterReactiveTransactionIsReportedOnce() {
         assertThat(work.reactive().block()).isEqualTo("done");
-        assertThat(warnings).isEmpty();
+        assertThat(warnings.all()).isEmpty();
 
         Mono<String> inTransaction = Mono.deferContextual(context -> {
                     context.get(TransactionContext.class).setActualTransactionActive(true);
@@ -100,6 +76,20 @@ class CallersTransactionTest {
                 .contextWrite(TransactionContextManager.getOrCreateContext())
                 .contextWrite(TransactionContextManager.getOrCreateContextHolder());
         assertThat(inTransaction.block()).isEqualTo("done");
-        assertThat(warnings).singleElement().asString().contains("reactive transaction", "Work.reactive");
+        assertThat(warnings.all()).singleElement().asString().contains("reactive transaction", "Work.reactive");
+    }
+
+    /** The driver sends nothing for a transaction without operations, so a standalone server suffices. */
+    @Test
+    @Tag("ci")
+    void anOuterMongoTransactionIsReportedOnce() {
+        try (MongoClient client = MongoClients.create(
+                TestServers.shared(MongoLaunchConfig.STANDALONE).url())) {
+            var transaction = new TransactionTemplate(
+                    new MongoTransactionManager(new SimpleMongoClientDatabaseFactory(client, "shop")));
+            transaction.executeWithoutResult(status -> work.blocking());
+            transaction.executeWithoutResult(status -> work.blocking());
+        }
+        assertThat(warnings.all()).singleElement().asString().contains("MongoDB transaction", "Work.blocking");
     }
 }

@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import org.hibernate.resource.jdbc.spi.StatementInspector;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -26,6 +27,7 @@ import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -78,12 +80,6 @@ final class JpaApplication implements AutoCloseable {
             work.run();
         }
 
-        @Locked("work")
-        @Transactional
-        public <T> T lockedResult(Supplier<T> work) {
-            return work.get();
-        }
-
         @Locked(value = "work", returnConnection = true)
         @Transactional
         public void returningConnection(Runnable work) {
@@ -102,7 +98,7 @@ final class JpaApplication implements AutoCloseable {
         this("jdbc:h2:mem:" + UUID.randomUUID(), true);
     }
 
-    /** Starts on a database, which also has the locks unless it is H2. */
+    /** Starts on a database. Unless that is H2, it also has the locks, and Locker refreshes versioned entities. */
     JpaApplication(String url, boolean createTables) {
         pool.setJdbcUrl(url);
         pool.setMaximumPoolSize(10);
@@ -119,6 +115,7 @@ final class JpaApplication implements AutoCloseable {
                     statements.add(text);
                     return text;
                 });
+        factoryBean.getJpaPropertyMap().put("hibernate.cache.region.factory_class", new LocalCache());
         context.registerBean(HikariDataSource.class, () -> pool);
         context.registerBean("entityManagerFactory", LocalContainerEntityManagerFactoryBean.class, () -> factoryBean);
         context.registerBean(
@@ -127,8 +124,15 @@ final class JpaApplication implements AutoCloseable {
         if (url.startsWith("jdbc:h2:")) {
             context.register(TestLockerConfiguration.class);
         } else {
-            Map<String, Object> properties =
-                    Map.of("locker.use", "data-source", "locker.lease", "1h", "locker.request-timeout", "5m");
+            Map<String, Object> properties = Map.of(
+                    "locker.use",
+                    "data-source",
+                    "locker.lease",
+                    "1h",
+                    "locker.request-timeout",
+                    "5m",
+                    "locker.refresh-versioned",
+                    "true");
             context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("test", properties));
         }
         context.register(Service.class, LockerAutoConfiguration.class);
@@ -141,6 +145,16 @@ final class JpaApplication implements AutoCloseable {
 
     <T> T bean(Class<T> type) {
         return context.getBean(type);
+    }
+
+    /** Returns another service, with its own properties and warnings. */
+    Service newService(Map<String, Object> properties) {
+        var environment = new StandardEnvironment();
+        environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
+        var transactional = new ProxyFactory(new Service());
+        transactional.addAdvice(bean(TransactionInterceptor.class));
+        var advice = new LockedPostProcessor(context.getBeanFactory(), environment);
+        return (Service) advice.postProcessAfterInitialization(transactional.getProxy(), "another");
     }
 
     void resetRows() {

@@ -1,5 +1,6 @@
 package io.locker.spring;
 
+import jakarta.persistence.Cacheable;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.CollectionTable;
 import jakarta.persistence.Column;
@@ -28,17 +29,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.hibernate.annotations.BatchSize;
+import org.hibernate.annotations.ColumnDefault;
+import org.hibernate.annotations.ColumnTransformer;
+import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.Formula;
+import org.hibernate.annotations.Generated;
 import org.hibernate.annotations.SQLRestriction;
 import org.jspecify.annotations.Nullable;
 
 /** Entities with every common kind of mapping. */
 @SuppressWarnings("NullAway.Init") // Hibernate sets the fields
 final class JpaModel {
-    static final List<Class<?>> ENTITIES = List.of(Customer.class, Company.class, Basket.class, Item.class);
+    static final List<Class<?>> ENTITIES =
+            List.of(Customer.class, Company.class, Basket.class, Item.class, Meter.class, Post.class, Rate.class);
 
-    static final List<String> TABLES =
-            List.of("friends", "steps", "tags", "counts", "parcels", "item", "basket", "company", "customer");
+    static final List<String> TABLES = List.of(
+            "friends",
+            "steps",
+            "tags",
+            "counts",
+            "parcels",
+            "item",
+            "basket",
+            "company",
+            "customer",
+            "meter",
+            "post",
+            "rate");
 
     static final List<String> ROWS = List.of(
             "insert into customer (id, version, balance) values (1, 0, 0), (2, 0, 0), (3, 0, 0)",
@@ -50,6 +67,9 @@ final class JpaModel {
             "insert into tags (basket_id, tags) values (1, 't')",
             "insert into counts (basket_id, counts_key, counts) values (1, 'k', 0)",
             "insert into parcels (basket_id, city, fee) values (1, 'Rome', 1)",
+            "insert into meter (id, reading) values (1, 0)",
+            "insert into post (id) values (1)",
+            "insert into rate (id, amount) values (1, 0)",
             "insert into friends (customer_id, friends_id) values (1, 2)");
 
     private JpaModel() {}
@@ -65,7 +85,7 @@ final class JpaModel {
 
         int balance;
 
-        @OneToMany(mappedBy = "customer")
+        @OneToMany(mappedBy = "customer", cascade = CascadeType.REFRESH)
         Set<Basket> baskets = new HashSet<>();
 
         @ManyToMany
@@ -84,9 +104,6 @@ final class JpaModel {
         int id;
 
         int total;
-
-        @Transient
-        int totalWhenLoaded;
 
         @Column(precision = 10, scale = 2)
         BigDecimal price;
@@ -124,11 +141,6 @@ final class JpaModel {
         @ElementCollection
         @CollectionTable(name = "parcels")
         List<Address> parcels = new ArrayList<>();
-
-        @PostLoad
-        void loaded() {
-            totalWhenLoaded = total;
-        }
     }
 
     @Embeddable
@@ -159,5 +171,48 @@ final class JpaModel {
 
         @ManyToOne
         Basket basket;
+    }
+
+    @Entity(name = "meter")
+    static class Meter {
+        @Id
+        int id;
+
+        int reading;
+
+        @ColumnTransformer(write = "upper(?)")
+        String unit;
+
+        @Transient
+        int loads;
+
+        @PostLoad
+        void loaded() {
+            loads++;
+        }
+    }
+
+    @Entity(name = "post")
+    @DynamicUpdate
+    static class Post {
+        @Id
+        int id;
+
+        @Column(insertable = false)
+        @ColumnDefault("0")
+        int likes;
+
+        @Generated(writable = true)
+        @ColumnDefault("0")
+        int shares;
+    }
+
+    @Entity(name = "rate")
+    @Cacheable
+    static class Rate {
+        @Id
+        int id;
+
+        int amount;
     }
 }

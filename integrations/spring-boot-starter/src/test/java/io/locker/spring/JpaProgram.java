@@ -5,6 +5,7 @@ import io.locker.spring.JpaModel.Basket;
 import io.locker.spring.JpaModel.Company;
 import io.locker.spring.JpaModel.Customer;
 import io.locker.spring.JpaModel.Item;
+import io.locker.spring.JpaModel.Meter;
 import jakarta.persistence.EntityManager;
 import java.math.BigDecimal;
 import java.time.LocalDateTime;
@@ -118,7 +119,7 @@ final class JpaProgram {
     @SuppressWarnings("ReferenceEquality") // identities are under test
     private void query() {
         int id = 1 + random.nextInt(3);
-        List<?> found = switch (random.nextInt(8)) {
+        List<?> found = switch (random.nextInt(11)) {
             case 0 -> Stream.ofNullable(entities.find(Basket.class, id)).toList();
             case 1 -> Stream.ofNullable(entities.find(Item.class, id)).toList();
             case 2 -> List.of(entities.getReference(Customer.class, id));
@@ -133,6 +134,10 @@ final class JpaProgram {
                 entities.createQuery("from basket order by id")
                         .setHint("org.hibernate.readOnly", true)
                         .getResultList();
+            case 7, 8 ->
+                entities.createQuery("from basket b join fetch b.items i where i.id = " + id)
+                        .getResultList();
+            case 9 -> List.of(entities.find(Meter.class, 1));
             default -> entities.createQuery("from basket order by id").getResultList();
         };
         trace.add("found " + found.stream().map(this::identity).toList());
@@ -250,14 +255,15 @@ final class JpaProgram {
     static String state(Object entity, Function<@Nullable Object, Object> name) {
         List<@Nullable Object> parts = new ArrayList<>();
         if (entity instanceof Basket it) {
-            Stream.of(it.id, it.total, it.totalWhenLoaded, it.price, it.due, it.doubled, it.address)
-                    .forEach(parts::add);
+            Stream.of(it.id, it.total, it.price, it.due, it.doubled, it.address).forEach(parts::add);
             parts.add(name.apply(it.customer));
             Stream.of(it.items, it.steps, it.tags, it.counts, it.parcels)
                     .forEach(each -> parts.add(content(each, name)));
         } else if (entity instanceof Item it) {
             Stream.of(it.id, it.amount, it.label, it.hidden, name.apply(it.basket))
                     .forEach(parts::add);
+        } else if (entity instanceof Meter it) {
+            Stream.of(it.reading, it.loads).forEach(parts::add);
         } else if (entity instanceof Customer it) {
             Stream.of(it.id, it.version, it.balance, it instanceof Company company ? company.staff : 0)
                     .forEach(parts::add);

@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.spring.JpaModel.Basket;
 import io.locker.spring.JpaModel.Customer;
 import io.locker.spring.JpaModel.Item;
+import io.locker.spring.JpaModel.Meter;
 import jakarta.persistence.OptimisticLockException;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.hibernate.Hibernate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,7 @@ class LockedJpaDifferentialTest {
             "insert into item (id, amount, label, hidden, basket_id) values (4, 0, 'd', false, 1)",
             "insert into steps (basket_id, steps_order, steps) values (2, 0, 'z')",
             "update steps set steps = case when steps = 'x' then 'y' else 'x' end",
+            "update meter set reading = 4",
             "delete from tags",
             "insert into tags (basket_id, tags) values (2, 'u')",
             "update counts set counts = 9",
@@ -115,45 +119,100 @@ class LockedJpaDifferentialTest {
     }
 
     @Test
-    void theMethodSeesWhatANewSessionWouldSee() {
+    void aVersionedProgramEndsAsItDoesWithoutTheLock() {
+        Set<Boolean> accepted = new HashSet<>();
+        forEachSeed(PROGRAMS / 2, seed -> {
+            var outcome = new ContendedProgram(APPLICATION, seed, true).run(ContendedProgram.VERSIONED);
+            assertThat(outcome)
+                    .as("jpa.seed=%d", seed)
+                    .isEqualTo(new ContendedProgram(APPLICATION, seed, false).run(ContendedProgram.VERSIONED));
+            accepted.add(outcome.accepted());
+        });
+        assertThat(accepted).hasSize(2);
+    }
+
+    @Test
+    void aCounterWithoutAVersionIsExactOrTheCallFails() {
+        Set<Boolean> accepted = new HashSet<>();
+        forEachSeed(PROGRAMS, seed -> {
+            var counter = ContendedProgram.UNVERSIONED.get(Math.floorMod(seed, ContendedProgram.UNVERSIONED.size()));
+            var outcome = new ContendedProgram(APPLICATION, seed, true).run(counter);
+            assertThat(outcome.stored()).as("jpa.seed=%d", seed).isEqualTo(outcome.confirmed());
+            accepted.add(outcome.accepted());
+        });
+        assertThat(accepted).hasSize(2);
+    }
+
+    @Test
+    void aRefreshChangesBasicColumnsAndNothingElse() {
         forEachSeed(PROGRAMS / 3, seed -> {
             APPLICATION.resetRows();
             List<String> writes = new ArrayList<>(FOREIGN_WRITES);
             Collections.shuffle(writes, new Random(seed));
-            List<String> chosen = writes.subList(0, 1 + (int) (seed % 5));
             List<String> seen = new ArrayList<>();
             APPLICATION.inView(() -> {
-                assertThat(everything()).isNotEmpty();
-                APPLICATION.anotherWriter(chosen.toArray(String[]::new));
-                APPLICATION.service.lockedTransaction(null, () -> seen.addAll(everything()));
+                List<Object> loaded = everything();
+                List<String> before = allButRefreshedColumns(loaded);
+                APPLICATION.anotherWriter(
+                        writes.subList(0, 1 + Math.floorMod(seed, 5)).toArray(String[]::new));
+                APPLICATION.service.lockedTransaction(null, () -> {
+                    seen.addAll(refreshedColumns(everything()));
+                    assertThat(allButRefreshedColumns(loaded))
+                            .as("jpa.seed=%d", seed)
+                            .isEqualTo(before);
+                });
+                assertThat(refreshedColumns(everything()))
+                        .as("jpa.seed=%d", seed)
+                        .isEqualTo(seen);
                 assertThat(APPLICATION.statements).as("jpa.seed=%d", seed).allMatch(text -> text.startsWith("select"));
             });
             APPLICATION.inView(
-                    () -> assertThat(seen).as("jpa.seed=%d %s", seed, chosen).isEqualTo(everything()));
+                    () -> assertThat(seen).as("jpa.seed=%d", seed).isEqualTo(refreshedColumns(everything())));
         });
     }
 
-    private static List<String> everything() {
-        List<Object> all = new ArrayList<>();
-        for (Class<?> type : List.of(Customer.class, Basket.class, Item.class)) {
-            all.addAll(APPLICATION
-                    .entities
-                    .createQuery("from " + type.getName() + " order by id", type)
-                    .getResultList());
-        }
-        return all.stream()
+    private static List<Object> everything() {
+        return Stream.of("customer", "basket", "item", "meter")
+                .flatMap(type ->
+                        APPLICATION
+                                .entities
+                                .createQuery("from " + type + " order by id", Object.class)
+                                .getResultList()
+                                .stream())
                 .map(Hibernate::unproxy)
-                .map(LockedJpaDifferentialTest::loadAndDescribe)
                 .toList();
     }
 
-    private static String loadAndDescribe(Object entity) {
-        if (entity instanceof Basket it) {
-            Stream.of(it.items, it.steps, it.tags, it.counts, it.parcels).forEach(Hibernate::initialize);
-        } else if (entity instanceof Customer it) {
-            Stream.of(it.baskets, it.friends).forEach(Hibernate::initialize);
+    private static List<String> refreshedColumns(List<Object> entities) {
+        List<String> columns = new ArrayList<>();
+        for (Object entity : entities) {
+            if (entity instanceof Basket it) {
+                columns.add(text(it.total, it.price, it.due, it.doubled, it.address));
+            } else if (entity instanceof Item it) {
+                columns.add(text(it.amount, it.label));
+            }
         }
-        return JpaProgram.state(
-                entity, each -> each instanceof Collection || each instanceof Map ? "" : JpaProgram.element(each));
+        return columns;
+    }
+
+    /** Also fetches each collection. An entity is described by its identity. */
+    private static List<String> allButRefreshedColumns(List<Object> entities) {
+        List<String> parts = new ArrayList<>();
+        for (Object entity : entities) {
+            if (entity instanceof Basket it) {
+                parts.add(text(it.customer, it.items, it.steps, it.tags, it.counts, it.parcels));
+            } else if (entity instanceof Item it) {
+                parts.add(text(it.basket));
+            } else if (entity instanceof Customer it) {
+                parts.add(text(it.version, it.balance, it.baskets, it.friends));
+            } else if (entity instanceof Meter it) {
+                parts.add(text(it.reading, it.loads));
+            }
+        }
+        return parts;
+    }
+
+    private static String text(@Nullable Object... parts) {
+        return Arrays.toString(parts);
     }
 }

@@ -278,7 +278,7 @@ class LockedJpaTest {
         Cart cart = view.find(Cart.class, 1);
         cart.lines.removeIf(line -> line.id == 1);
         sql.update("insert into line (id, amount, cart_id) values (3, 0, 1)");
-        carts.change(() -> assertThat(cart.lines).extracting(line -> line.id).containsExactlyInAnyOrder(2, 3));
+        carts.change(() -> assertThat(cart.lines).extracting(line -> line.id).containsExactly(2));
     }
 
     @Test
@@ -306,13 +306,13 @@ class LockedJpaTest {
     }
 
     @Test
-    void deletedAndAddedRowsAreSeen() {
+    void aDeletedRowIsNotFoundButStaysInItsCollection() {
         Cart cart = view.find(Cart.class, 1);
         assertThat(cart.lines).hasSize(2);
         assertThat(view.find(Cart.class, 2)).isNotNull();
         sql.execute("update line set id = 3 where id = 1; delete from cart where id = 2");
         carts.change(() -> {
-            assertThat(cart.lines).extracting(line -> line.id).containsExactlyInAnyOrder(2, 3);
+            assertThat(cart.lines).extracting(line -> line.id).containsExactlyInAnyOrder(1, 2);
             assertThat(view.find(Cart.class, 2)).isNull();
             cart.total++;
         });
@@ -345,18 +345,12 @@ class LockedJpaTest {
     }
 
     @Test
-    void aChangeOfAnyKindOfAttributeIsSeen() {
+    void embeddedAndConvertedColumnsAreRefreshed() {
         Cart cart = view.find(Cart.class, 2);
-        Line line = view.find(Line.class, 1);
         sql.update("update cart set city = 'Oslo' where id = 2");
         carts.change(() -> assertThat(cart.address.city).isEqualTo("Oslo"));
         sql.update("update cart set note = 'new' where id = 2");
         carts.change(() -> assertThat(cart.note.text).isEqualTo("new"));
-        assertThat(cart.tags).isEmpty();
-        sql.update("insert into cart_tags (cart_id, tags) values (2, 'gift')");
-        carts.change(() -> assertThat(cart.tags).containsExactly("gift"));
-        sql.update("update line set cart_id = 2 where id = 1");
-        carts.change(() -> assertThat(line.cart).isSameAs(cart));
     }
 
     private void insertBin(int id, String column, int place) {
@@ -368,7 +362,7 @@ class LockedJpaTest {
     }
 
     @Test
-    void aNewOrderAndANewChildAreSeenOnTheInverseSide() {
+    void theInverseSideOfAnAssociationIsLeftAlone() {
         insertBin(1, "rack_id", 0);
         insertBin(2, "rack_id", 1);
         Rack rack = view.find(Rack.class, 1);
@@ -376,18 +370,19 @@ class LockedJpaTest {
         sql.update("update bin set place = 1 - place");
         insertBin(3, "labelled_id", 0);
         carts.change(() -> {
-            assertThat(rack.bins).extracting(bin -> bin.id).containsExactly(2, 1);
-            assertThat(rack.label.id).isEqualTo(3);
+            assertThat(rack.bins).extracting(bin -> bin.id).containsExactly(1, 2);
+            assertThat(rack.label).isNull();
         });
     }
 
     @Test
-    void aTimestampVersionIsComparedExactly() {
+    void aStaleTimestampVersionFails() {
         insertBin(1, "rack_id", 0);
         Bin bin = view.find(Bin.class, 1);
         sql.update("update bin set amount = 5, changed = '2030-01-01 00:00:00.001'");
-        carts.change(() -> bin.amount++);
-        assertThat(sql.queryForObject("select amount from bin", Integer.class)).isEqualTo(6);
+        assertThatThrownBy(() -> carts.change(() -> bin.amount++))
+                .isInstanceOf(OptimisticLockingFailureException.class);
+        assertThat(sql.queryForObject("select amount from bin", Integer.class)).isEqualTo(5);
     }
 
     @Test
@@ -425,5 +420,14 @@ class LockedJpaTest {
         });
         sql.update("update receipt set total = 5");
         carts.change(() -> assertThat(view.find(Receipt.class, 0).total).isEqualTo(5));
+    }
+
+    @Test
+    void aChangeOfAValueThatTheRefreshHasReplacedFails() {
+        sql.update("update cart set note = 'old'");
+        Note note = view.find(Cart.class, 1).note;
+        sql.update("update cart set note = 'newer'");
+        assertThatThrownBy(() -> carts.change(() -> note.text += view.find(Cart.class, 1).total))
+                .isInstanceOf(OptimisticLockingFailureException.class);
     }
 }

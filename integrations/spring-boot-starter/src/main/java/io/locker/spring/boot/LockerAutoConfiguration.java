@@ -35,7 +35,12 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @EnableConfigurationProperties(LockerProperties.class)
 @ConditionalOnProperty(name = "locker.enabled", matchIfMissing = true)
 @ImportRuntimeHints(LockerRuntimeHints.class)
-@Import({MetricsAndTracingConfiguration.class, ActuatorConfiguration.class, HoldParameters.class})
+@Import({
+    MetricsAndTracingConfiguration.class,
+    ActuatorConfiguration.class,
+    HoldParameters.class,
+    MvcLockingConfiguration.class
+})
 public final class LockerAutoConfiguration {
     LockerAutoConfiguration() {}
 

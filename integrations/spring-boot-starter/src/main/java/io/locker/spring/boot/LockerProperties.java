@@ -28,7 +28,8 @@ record LockerProperties(
         @DefaultValue("true") boolean afterMigrations,
         @Nullable String holder,
         @DefaultValue("false") boolean keepLocks,
-        @DefaultValue("locker/health") String healthLock) {
+        @DefaultValue("locker/health") String healthLock,
+        @DefaultValue("false") boolean refreshVersioned) {
 
     /** A connection that the application has anyway. */
     enum Connection {

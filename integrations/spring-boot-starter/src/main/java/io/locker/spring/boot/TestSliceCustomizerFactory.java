@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.spring.CurrentHolds;
 import io.locker.spring.Locked;
 import io.locker.spring.LockedPostProcessor;
+import io.locker.spring.LockingHandlerAdapter;
 import java.util.List;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -61,6 +62,9 @@ final class TestSliceCustomizerFactory implements ContextCustomizerFactory {
         if (ClassUtils.isPresent(
                 "org.springframework.web.servlet.config.annotation.WebMvcConfigurer", context.getClassLoader())) {
             context.registerBean(HoldParameters.MvcResolver.class);
+            if (beans.containsBean("requestMappingHandlerAdapter")) {
+                context.registerBean(LockingHandlerAdapter.class);
+            }
         }
         if (ClassUtils.isPresent(
                 "org.springframework.web.reactive.config.WebFluxConfigurer", context.getClassLoader())) {

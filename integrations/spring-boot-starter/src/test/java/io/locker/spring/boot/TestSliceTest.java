@@ -2,11 +2,20 @@ package io.locker.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.spring.CurrentHolds;
+import io.locker.spring.Locked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.autoconfigure.jdbc.JdbcTest;
+import org.springframework.boot.test.autoconfigure.web.servlet.WebMvcTest;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContextManager;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.RestController;
 
 class TestSliceTest {
     @JdbcTest(
@@ -15,12 +24,48 @@ class TestSliceTest {
     @ContextConfiguration(classes = LockerPropertiesTest.Job.class)
     static class Slice {}
 
+    @WebMvcTest(properties = "spring.main.banner-mode=off")
+    @ContextConfiguration(classes = Page.class)
+    static class WebSlice {}
+
+    @RestController
+    static class Page {
+        private final CurrentHolds holds;
+
+        Page(CurrentHolds holds) {
+            this.holds = holds;
+        }
+
+        @ModelAttribute("held")
+        public String held() {
+            return holds.get("page").name().value();
+        }
+
+        @GetMapping("/")
+        @Locked("page")
+        public String show(@ModelAttribute("held") String held) {
+            return held;
+        }
+    }
+
     @Test
     void aLockedMethodTakesItsLockInASlice() {
         try (var context = (ConfigurableApplicationContext)
                 new TestContextManager(Slice.class).getTestContext().getApplicationContext()) {
             assertThat(context.getBean(LockerPropertiesTest.Job.class).isLocked(null))
                     .isTrue();
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void aHandlerLocksBeforeBindingInASlice() throws Exception {
+        try (var context = (ConfigurableApplicationContext)
+                new TestContextManager(WebSlice.class).getTestContext().getApplicationContext()) {
+            var result = context.getBean(MockMvc.class)
+                    .perform(MockMvcRequestBuilders.get("/"))
+                    .andReturn();
+            assertThat(result.getResponse().getContentAsString()).isEqualTo("page");
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.locker.spring;
+package io.locker.spring.jpa;
 
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.Query;
@@ -8,10 +8,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.query.SelectionQuery;
 import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -40,51 +39,33 @@ final class QueryObserver implements InvocationHandler {
     private static final Set<String> SAVING_METHODS = Set.of("persist", "merge");
 
     private final Object target;
-    private final Observation observation;
+    private final SessionImplementor session;
 
-    /** The scope, while it is open. A query or a stream can outlive the call that created it. */
-    private static final class Observation {
-        private volatile @Nullable EntityScope scope;
-
-        void tell(Consumer<EntityScope> event) {
-            EntityScope open = scope;
-            if (open != null) {
-                event.accept(open);
-            }
-        }
-    }
-
-    private QueryObserver(Object target, Observation observation) {
+    private QueryObserver(Object target, SessionImplementor session) {
         this.target = target;
-        this.observation = observation;
+        this.session = session;
     }
 
-    /** Starts to observe, and returns the action that stops it. The scope of an outer call pauses meanwhile. */
-    static Runnable observe(EntityManagerHolder holder, EntityScope scope) {
+    /** Starts to observe, and returns the action that stops it. */
+    static Runnable observe(EntityManagerHolder holder, SessionImplementor session) {
         Field field = ENTITY_MANAGER;
-        if (field == null || !field.trySetAccessible()) {
+        EntityManager bound = holder.getEntityManager();
+        if (field == null
+                || !field.trySetAccessible()
+                || (Proxy.isProxyClass(bound.getClass())
+                        && Proxy.getInvocationHandler(bound) instanceof QueryObserver)) {
             return () -> {};
         }
-        EntityManager bound = holder.getEntityManager();
-        Object target =
-                Proxy.isProxyClass(bound.getClass()) && Proxy.getInvocationHandler(bound) instanceof QueryObserver outer
-                        ? outer.target
-                        : bound;
-        Observation observation = new Observation();
-        observation.scope = scope;
-        ReflectionUtils.setField(field, holder, wrap(target, observation));
-        return () -> {
-            observation.scope = null;
-            ReflectionUtils.setField(field, holder, bound);
-        };
+        ReflectionUtils.setField(field, holder, wrap(bound, session));
+        return () -> ReflectionUtils.setField(field, holder, bound);
     }
 
-    private static Object wrap(Object target, Observation observation) {
+    private static Object wrap(Object target, SessionImplementor session) {
         Class<?>[] interfaces = Stream.of(ClassUtils.getAllInterfaces(target))
                 .filter(type -> Modifier.isPublic(type.getModifiers()) && !type.isSealed())
                 .toArray(Class<?>[]::new);
         return Proxy.newProxyInstance(
-                target.getClass().getClassLoader(), interfaces, new QueryObserver(target, observation));
+                target.getClass().getClassLoader(), interfaces, new QueryObserver(target, session));
     }
 
     @Override
@@ -97,12 +78,11 @@ final class QueryObserver implements InvocationHandler {
         if (method.getName().equals("unwrap") && arguments != null && arguments[0] == null) {
             return target; // Spring's convention for its own proxies, which Spring Data applies to every proxy
         }
-        if (SAVING_METHODS.contains(method.getName())
-                && arguments != null
-                && arguments.length == 1
-                && arguments[0] != null) {
-            Object entity = Objects.requireNonNull(arguments[0]);
-            observation.tell(scope -> scope.beforeSave(entity));
+        Object saved = SAVING_METHODS.contains(method.getName()) && arguments != null && arguments.length == 1
+                ? arguments[0]
+                : null;
+        if (saved != null) {
+            SessionListener.tell(session, scope -> scope.beforeSave(saved));
         }
         Object result;
         try {
@@ -110,15 +90,18 @@ final class QueryObserver implements InvocationHandler {
         } catch (InvocationTargetException e) {
             throw e.getTargetException();
         }
+        if (saved != null) {
+            SessionListener.tell(session, scope -> scope.afterSave(saved, result));
+        }
         if ((result instanceof Query || result instanceof SelectionQuery)
                 && method.getReturnType().isInterface()) {
-            return result == target ? proxy : wrap(result, observation);
+            return result == target ? proxy : wrap(result, session);
         }
         if (result instanceof Stream<?> stream) {
-            return stream.peek(row -> observation.tell(scope -> scope.use(row)));
+            return stream.peek(row -> SessionListener.tell(session, scope -> scope.use(row)));
         }
         if (RESULT_METHODS.contains(method.getName())) {
-            observation.tell(scope -> scope.use(result));
+            SessionListener.tell(session, scope -> scope.use(result));
         }
         return result;
     }

@@ -1,13 +1,13 @@
-package io.locker.spring;
+package io.locker.spring.jpa;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.hibernate.engine.spi.SessionImplementor;
-import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -17,27 +17,10 @@ import org.springframework.util.ClassUtils;
  * The JPA persistence contexts that open-in-view or a transaction has bound to the calling thread. Only the nested
  * class {@link Bound} needs JPA.
  */
-final class PersistenceContexts {
-    private static final Logger LOG = System.getLogger(Locked.class.getName());
+public final class PersistenceContexts {
     private static final boolean HAS_JPA = isPresent("org.springframework.orm.jpa.EntityManagerHolder")
             && isPresent("jakarta.persistence.EntityManager");
-    private static final boolean HAS_HIBERNATE = isPresent("org.hibernate.Session");
-    private static final AtomicBoolean WARNED = new AtomicBoolean();
-
-    /** One persistence context during one run of a {@link Locked} method. The methods are called in this order. */
-    interface Scope {
-        /** Starts to watch the context, and refreshes the entities in the arguments. */
-        void enter(Object[] arguments);
-
-        /** Throws if the method's unflushed changes would lose an update. */
-        void checkWrites();
-
-        /** Stops watching the context. */
-        void exit();
-
-        /** Restores the caller's optimistic locks, after the method's own transaction has ended. */
-        void giveBack(@Nullable Object result, boolean succeeded);
-    }
+    static final boolean HAS_HIBERNATE = HAS_JPA && isPresent("org.hibernate.Session");
 
     private PersistenceContexts() {}
 
@@ -45,34 +28,39 @@ final class PersistenceContexts {
         return ClassUtils.isPresent(className, PersistenceContexts.class.getClassLoader());
     }
 
-    /** Returns a scope for each context that may contain something older than the lock. */
-    static List<Scope> scopes(boolean olderTransaction) {
-        List<Scope> scopes = new ArrayList<>();
-        for (Bound context : bound()) {
-            if (context.isHibernate()) {
-                EntityScope.of(context.holder, olderTransaction).ifPresent(scopes::add);
-            } else if (!WARNED.getAndSet(true)) {
-                LOG.log(
-                        Level.WARNING,
-                        "@Locked can reload entities only with Hibernate. Manually refresh entities that were"
-                                + " loaded before the lock was acquired, and set refresh = false.");
-            }
-        }
-        return scopes;
+    static Set<Object> newIdentitySet() {
+        return Collections.newSetFromMap(new IdentityHashMap<>());
+    }
+
+    /** Returns the entities and the fetched collections that the thread's contexts contain now. */
+    public static Set<Object> contents() {
+        Set<Object> contents = newIdentitySet();
+        bound().stream().filter(Bound::isHibernate).forEach(context -> context.addContentsTo(contents));
+        return contents;
+    }
+
+    static void forEachSession(BiConsumer<EntityManagerHolder, SessionImplementor> action) {
+        bound().stream()
+                .filter(Bound::isHibernate)
+                .forEach(context -> action.accept(context.holder, context.session()));
+    }
+
+    static boolean hasOtherProvider() {
+        return !bound().stream().allMatch(Bound::isHibernate);
     }
 
     /** Returns whether a context of the thread occupies a connection. */
-    static boolean isConnected() {
+    public static boolean isConnected() {
         return bound().stream().anyMatch(context -> context.isHibernate() && context.isConnected());
     }
 
     /** Returns the connections that open-in-view keeps between transactions to their pools. */
-    static void returnIdleConnections() {
+    public static void returnIdleConnections() {
         bound().stream().filter(Bound::isHibernate).forEach(Bound::returnIdleConnection);
     }
 
     /** Lets each context take its connection now, if it would get the same kind of connection later. */
-    static void connect() {
+    public static void connect() {
         bound().stream()
                 .filter(context -> context.isHibernate() && context.usesPlainPool())
                 .forEach(Bound::connect);
@@ -115,6 +103,20 @@ final class PersistenceContexts {
 
         private SessionImplementor session() {
             return (SessionImplementor) holder.getEntityManager().getDelegate();
+        }
+
+        void addContentsTo(Set<Object> contents) {
+            var context = session().getPersistenceContext();
+            for (var each : context.reentrantSafeEntityEntries()) {
+                contents.add(each.getKey());
+            }
+            context.forEachCollectionEntry(
+                    (collection, entry) -> {
+                        if (collection.wasInitialized() && entry.getLoadedPersister() != null) {
+                            contents.add(collection);
+                        }
+                    },
+                    false);
         }
 
         boolean isConnected() {

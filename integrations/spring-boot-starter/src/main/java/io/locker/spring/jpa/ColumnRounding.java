@@ -1,4 +1,4 @@
-package io.locker.spring;
+package io.locker.spring.jpa;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -40,7 +40,7 @@ final class ColumnRounding {
 
     /** Returns whether the database contains the comparable value that the session has read or written. */
     boolean isStoredAs(Attribute attribute, @Nullable Object known, @Nullable Object stored) {
-        if (attribute.isSame(known, stored, reader.session())) {
+        if (attribute.isSame(known, stored, reader.session)) {
             return true;
         }
         if (known instanceof String text && stored instanceof String padded) {

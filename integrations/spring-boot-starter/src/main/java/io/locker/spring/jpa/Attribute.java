@@ -1,10 +1,11 @@
-package io.locker.spring;
+package io.locker.spring.jpa;
 
 import java.sql.Blob;
 import java.sql.Clob;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.hibernate.HibernateException;
@@ -13,9 +14,11 @@ import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.metamodel.mapping.ModelPart;
 import org.hibernate.metamodel.mapping.ModelPartContainer;
 import org.hibernate.metamodel.mapping.SelectableMapping;
+import org.hibernate.metamodel.mapping.ValuedModelPart;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.BasicType;
 import org.hibernate.type.ComponentType;
+import org.hibernate.type.EntityType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
@@ -26,15 +29,9 @@ import org.jspecify.annotations.Nullable;
  * @param path the attribute in a query, which calls the entity {@code e} and the element {@code c}
  * @param property the index of the entity's property that contains the attribute
  * @param getter extracts the attribute from the value of that property, or from the element
- * @param written whether the row is known to contain what Hibernate last wrote to the attribute
  */
 record Attribute(
-        String path,
-        int property,
-        Type type,
-        @Nullable ModelPart mapping,
-        UnaryOperator<@Nullable Object> getter,
-        boolean written) {
+        String path, int property, Type type, @Nullable ModelPart mapping, UnaryOperator<@Nullable Object> getter) {
 
     /** Returns the attributes of an entity, without those that Hibernate adds for its own use. */
     static List<Attribute> of(EntityPersister persister, SessionImplementor session) {
@@ -43,19 +40,10 @@ record Attribute(
         for (int at = 0; at < names.length; at++) {
             if (!names[at].matches("_(identifierMapper|.*Backref)")) {
                 ModelPart mapping = persister.findSubPart(names[at], null);
-                boolean written = persister.getPropertyInsertability()[at]
-                        && (persister.getPropertyUpdateability()[at] || !persister.isMutable());
-                new Attribute("e." + names[at], at, persister.getPropertyTypes()[at], mapping, value -> value, written)
+                new Attribute("e." + names[at], at, persister.getPropertyTypes()[at], mapping, value -> value)
                         .addTo(all, session);
             }
         }
-        return all;
-    }
-
-    /** Returns the attributes of a collection's elements or keys. */
-    static List<Attribute> of(String path, Type type, @Nullable ModelPart mapping, SessionImplementor session) {
-        List<Attribute> all = new ArrayList<>();
-        new Attribute(path, 0, type, mapping, value -> value, true).addTo(all, session);
         return all;
     }
 
@@ -73,13 +61,44 @@ record Attribute(
     private Attribute part(ComponentType embedded, int at, SessionImplementor session) {
         String name = embedded.getPropertyNames()[at];
         ModelPart part = mapping instanceof ModelPartContainer parts ? parts.findSubPart(name, null) : null;
-        boolean computed = part instanceof SelectableMapping column && (column.isFormula() || !column.isInsertable());
         UnaryOperator<@Nullable Object> partGetter = root -> {
             Object whole = getter.apply(root);
             return whole == null || isUnfetched(whole) ? whole : embedded.getPropertyValue(whole, at, session);
         };
-        return new Attribute(
-                path + "." + name, property, embedded.getSubtypes()[at], part, partGetter, written && !computed);
+        return new Attribute(path + "." + name, property, embedded.getSubtypes()[at], part, partGetter);
+    }
+
+    /** Returns the first column. The inverse side of a one-to-one has none, and a formula is none. */
+    private Optional<SelectableMapping> column() {
+        return mapping instanceof ValuedModelPart part
+                        && part.getJdbcTypeCount() > 0
+                        && !(type instanceof EntityType reference && reference.isOneToOne())
+                ? Optional.of(part.getSelectable(0)).filter(column -> !column.isFormula())
+                : Optional.empty();
+    }
+
+    boolean isStored() {
+        return column().isPresent();
+    }
+
+    boolean isInsertable() {
+        return column().filter(SelectableMapping::isInsertable).isPresent();
+    }
+
+    boolean isUpdatable() {
+        return column().filter(SelectableMapping::isUpdateable).isPresent();
+    }
+
+    /** Returns whether a function such as {@code upper(?)} alters what is written, and no read expression undoes it. */
+    boolean isAlteredOnWrite() {
+        return column().filter(column ->
+                        !String.valueOf(column.getCustomReadExpression()).contains("(")
+                                && column.getWriteExpression().matches("(?is)(?!cast)\\w+\\(.*"))
+                .isPresent();
+    }
+
+    String table() {
+        return column().map(SelectableMapping::getContainingTableExpression).orElse("");
     }
 
     static boolean isUnfetched(@Nullable Object value) {

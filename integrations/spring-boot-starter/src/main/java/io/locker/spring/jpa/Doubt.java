@@ -1,0 +1,47 @@
+package io.locker.spring.jpa;
+
+import java.util.stream.IntStream;
+import org.hibernate.metamodel.mapping.PluralAttributeMapping;
+import org.hibernate.persister.entity.EntityPersister;
+
+/** The cases in which Locker can neither make a call exact nor prove that it loses an update. */
+enum Doubt {
+    COLLECTION("A @Locked method can reach a collection that was fetched before the lock, and may be out of date."
+            + " Take the lock before loading, or query the elements inside the method."),
+    CACHE("A @Locked method uses an entity with a second-level cache. If each instance has a cache of its own, updates"
+            + " can be lost. Do not cache the entity or its collections, or share the cache."),
+    OUTDATED("A @Locked method uses an entity that differs from its row, and that Locker does not refresh. Take the"
+            + " lock before loading."),
+    VERSION("A @Locked method uses a @Version entity that another transaction has changed, so writing it fails as it"
+            + " does without the lock. Take the lock before loading, retry the request, or set"
+            + " locker.refresh-versioned=true if no caller decides on what it has loaded."),
+    UNCOMPARABLE("@Locked cannot compare an entity with its row, so the method may see an old state. Take the lock"
+            + " before loading."),
+    DETACHED("A @Locked method merges a detached argument without a version, which can overwrite a newer row. Pass its"
+            + " id, and load the entity inside the method."),
+    CALLERS_WRITE("A flush in a @Locked method overwrites a newer row with a change that the caller made before the"
+            + " lock. Take the lock before loading.");
+
+    private final String text;
+
+    Doubt(String text) {
+        this.text = text;
+    }
+
+    void warn(EntityRules rules, String fields) {
+        rules.warn(text, fields);
+    }
+
+    static void warnIfCached(EntityPersister type, EntityRules rules) {
+        if (type.isMutable() && (type.canReadFromCache() || hasCachedCollection(type))) {
+            CACHE.warn(rules, "entity=" + type.getEntityName());
+        }
+    }
+
+    private static boolean hasCachedCollection(EntityPersister type) {
+        return type.hasCollections()
+                && IntStream.range(0, type.getNumberOfAttributeMappings())
+                        .anyMatch(at -> type.getAttributeMapping(at) instanceof PluralAttributeMapping plural
+                                && plural.getCollectionDescriptor().hasCache());
+    }
+}
