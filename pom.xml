@@ -114,6 +114,8 @@
     <sqlite.version>3.54.1.0</sqlite.version>
     <tomcat.version>11.0.27</tomcat.version>
     <zookeeper.version>3.9.5</zookeeper.version>
+    <!-- The one that this ZooKeeper brings. -->
+    <zookeeper-netty.version>4.1.130.Final</zookeeper-netty.version>
 
     <!-- The last Error Prone that runs on 17; the profile jdk-25 takes the current one. -->
     <errorprone.version>2.42.0</errorprone.version>
@@ -415,16 +417,34 @@
         <groupId>com.rabbitmq</groupId>
         <artifactId>amqp-client</artifactId>
         <version>${amqp-client.version}</version>
+        <exclusions>
+          <!-- An optional transport, whose jars would mix with the application's Netty. -->
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.mongodb</groupId>
         <artifactId>mongodb-driver-sync</artifactId>
         <version>${mongodb.version}</version>
       </dependency>
+      <!-- Without native code, which the application's Netty would find and use, whatever its version. -->
       <dependency>
         <groupId>org.apache.zookeeper</groupId>
         <artifactId>zookeeper</artifactId>
         <version>${zookeeper.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-tcnative-boringssl-static</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>netty-transport-native-epoll</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.xerial.snappy</groupId>

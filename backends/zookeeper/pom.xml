@@ -33,6 +33,33 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
+    <!-- With TLS, the client asks epoll's classes whether there is native code. This jar has none. It brings the classes
+         at the depth and in the version of ZooKeeper's other Netty jars. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <version>${zookeeper-netty.version}</version>
+      <scope>runtime</scope>
+      <!-- These come with netty-handler. From here, they would be nearer, and replace the application's. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-buffer</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-common</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-transport-native-unix-common</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Annotations of the client's classes, which javac wants to see. -->
     <dependency>
       <groupId>com.github.spotbugs</groupId>

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.w3c.dom.Element;
 
 /**
@@ -22,6 +23,17 @@ final class DependencyRules {
     /** Drivers bring these, and the artifacts of each must agree on a version with those of the application. */
     private static final Set<String> SHARED_GROUPS =
             Set.of("io.netty", "org.slf4j", "ch.qos.logback", "com.google.protobuf", "com.google.guava");
+
+    /** Without these, parts of another Netty version would join the application's, and could stop it. */
+    private static final Set<String> INTENDED = Set.of(
+            "excludes io.netty:* from com.rabbitmq:amqp-client",
+            "excludes io.netty:netty-tcnative-boringssl-static from org.apache.zookeeper:zookeeper",
+            "excludes io.netty:netty-transport-native-epoll from org.apache.zookeeper:zookeeper",
+            "excludes io.netty:netty-buffer from io.netty:netty-transport-native-epoll",
+            "excludes io.netty:netty-common from io.netty:netty-transport-native-epoll",
+            "excludes io.netty:netty-transport from io.netty:netty-transport-native-epoll",
+            "excludes io.netty:netty-transport-native-unix-common from io.netty:netty-transport-native-epoll",
+            "overrides the application's version of io.netty:netty-transport-native-epoll");
 
     private DependencyRules() {}
 
@@ -56,14 +68,16 @@ final class DependencyRules {
                 continue;
             }
             String name = name(dependency);
-            if (excludes(dependency)
-                    || managed.stream().anyMatch(each -> name(each).equals(name) && excludes(each))) {
-                found.add("excludes dependencies of " + name);
-            }
+            Stream.concat(
+                            Stream.of(dependency),
+                            managed.stream().filter(each -> name(each).equals(name)))
+                    .flatMap(each -> elements(each, "exclusion").stream())
+                    .forEach(exclusion -> found.add("excludes " + name(exclusion) + " from " + name));
             if (SHARED_GROUPS.contains(child(dependency, "groupId"))) {
                 found.add("overrides the application's version of " + name);
             }
         }
+        found.removeAll(INTENDED);
         return found;
     }
 
@@ -78,10 +92,6 @@ final class DependencyRules {
     private static boolean reachesApplications(Element dependency) {
         return child(dependency, "scope").matches("|compile|runtime")
                 && !child(dependency, "optional").equals("true");
-    }
-
-    private static boolean excludes(Element dependency) {
-        return !elements(dependency, "exclusion").isEmpty();
     }
 
     private static String name(Element dependency) {

@@ -47,12 +47,12 @@ class HouseRulesCanaryTest {
     private static Stream<Arguments> poms() {
         String rule = "libraries leave applications alone";
         String list = "<dependencies><dependency><groupId>%s</groupId>%s</dependency></dependencies>";
-        String excluding = list.formatted("a", "<exclusions><exclusion/></exclusions>");
+        String excluding = list.formatted("a", "<exclusions><exclusion><groupId>b</groupId></exclusion></exclusions>");
         String managed = "<dependencyManagement>" + excluding + "</dependencyManagement>" + list.formatted("a", "");
         String pom = "<project>%s</project>";
         return Stream.of(
-                arguments(rule, "core/pom.xml", pom.formatted(excluding), "excludes dependencies of a"),
-                arguments(rule, "core/pom.xml", pom.formatted(managed), "excludes dependencies of a"),
+                arguments(rule, "core/pom.xml", pom.formatted(excluding), "excludes b: from a"),
+                arguments(rule, "core/pom.xml", pom.formatted(managed), "excludes b: from a"),
                 arguments(rule, "core/pom.xml", pom.formatted(list.formatted("io.netty", "")), "version of io.netty"));
     }
 

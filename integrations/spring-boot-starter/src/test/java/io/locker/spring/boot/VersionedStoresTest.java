@@ -20,6 +20,7 @@ import io.locker.testkit.server.KubernetesLaunchConfig;
 import io.locker.testkit.server.MongoLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,7 @@ class VersionedStoresTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jdbc", "mongodb", "dynamodb", "kubernetes"})
+    @Tag("slow")
     void aLockedMethodExcludesAnotherClient(String store) {
         TestServer server = server(store);
         runner.withPropertyValues("locker.at=" + server.url(), "locker.request-timeout=30s")
@@ -86,7 +88,8 @@ class VersionedStoresTest {
                 .run(context -> {
                     DistributedLock lock = context.getBean(Locker.class).lock("recovered");
                     assertThatThrownBy(lock::inspect).isInstanceOf(BackendUnavailableException.class);
-                    try (FaultProxy proxy = new FaultProxy(new InetSocketAddress("127.0.0.1", port), server.port())) {
+                    try (FaultProxy proxy = new FaultProxy(
+                            new InetSocketAddress(InetAddress.getLoopbackAddress(), port), server.port())) {
                         try (Hold hold = lock.acquire(within(Await.EVENTUALLY))) {
                             assertThat(hold.token().value()).isPositive();
                         }
