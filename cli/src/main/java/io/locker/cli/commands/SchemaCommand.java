@@ -36,7 +36,7 @@ final class SchemaCommand implements Callable<Integer> {
     @Option(
             names = "--jdbc",
             paramLabel = "DATABASE",
-            description = "Print the script for jdbc: on sqlserver, oracle, db2, h2, hsqldb or derby.")
+            description = "Print the script for jdbc: on sqlserver, oracle, db2, firebird, h2, hsqldb or derby.")
     @Nullable
     String jdbc;
 

@@ -3,6 +3,8 @@ package io.locker.guards.jdbc;
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
+import io.locker.internal.SqlFailure;
+import io.locker.internal.SqlProduct;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -51,7 +53,7 @@ final class GuardTable {
         try (Statement statement = connection.createStatement()) {
             statement.execute(sql);
         } catch (SQLException e) {
-            if (!SqlErrors.isExistingTable(e)) {
+            if (!SqlFailure.isExistingTable(e)) {
                 throw e;
             }
         }
@@ -60,13 +62,13 @@ final class GuardTable {
     /** Accepts an offer and records its token, or rejects it. */
     void admit(Offer offer) throws SQLException {
         try {
-            if (dialect == Dialect.MARIADB) {
+            if (dialect.product() == SqlProduct.MYSQL) {
                 admitByAdding(offer);
             } else {
                 admitByRaising(offer);
             }
         } catch (SQLException e) {
-            throw SqlErrors.isSnapshotConflict(e)
+            throw SqlFailure.isSnapshotConflict(e)
                     ? new SQLTransactionRollbackException(e.getMessage(), "40001", e.getErrorCode(), e)
                     : e;
         }
@@ -74,7 +76,7 @@ final class GuardTable {
 
     /** Accepts offers only if the transaction's snapshot contains the last check of each resource. */
     void admitWithSnapshot(List<Offer> offers) throws SQLException {
-        if (dialect != Dialect.MARIADB) {
+        if (dialect.product() != SqlProduct.MYSQL) {
             // These databases refuse to update or add a row that has changed since the snapshot.
             forEach(offers, this::admitByRaising);
             return;
@@ -98,9 +100,9 @@ final class GuardTable {
             try {
                 step.apply(offer);
             } catch (SQLException e) {
-                boolean snapshotConflict = dialect == Dialect.POSTGRESQL
+                boolean snapshotConflict = dialect.product() == SqlProduct.POSTGRESQL
                         ? "40001".equals(e.getSQLState())
-                        : SqlErrors.isSnapshotConflict(e);
+                        : SqlFailure.isSnapshotConflict(e);
                 throw snapshotConflict ? new StaleSnapshotException(offer.resource(), e) : e;
             }
         }
@@ -169,12 +171,12 @@ final class GuardTable {
         try {
             return change(dialect.add(table), offer.resource(), offer.token().value());
         } catch (SQLException e) {
-            boolean isThere = dialect != Dialect.POSTGRESQL
-                    && String.valueOf(e.getSQLState()).startsWith("23");
+            boolean isThere = !dialect.ignoresDuplicates() && SqlFailure.of(e) == SqlFailure.DUPLICATE_KEY;
             if (!isThere) {
                 throw e;
             }
-            if (dialect == Dialect.SQLSERVER && find("select @@trancount").orElse(0) == 0) {
+            if (dialect.product() == SqlProduct.SQLSERVER
+                    && find("select @@trancount").orElse(0) == 0) {
                 // With XACT_ABORT, the error has also undone the transaction's earlier checks and work.
                 throw new SQLTransactionRollbackException(
                         "Another transaction added the guard's row, and the database rolled this one back; retry it."
@@ -224,7 +226,7 @@ final class GuardTable {
 
     /** Removes up to {@code limit} resources that have not been used recently, and returns how many it found. */
     int clean(long seconds, int limit) throws SQLException {
-        if (dialect == Dialect.SQLITE) {
+        if (dialect.product() == SqlProduct.SQLITE) {
             // The first statement must write, because a read-only transaction cannot start to write later.
             run(dialect.raiseFloor(table), 0L, 0L);
         }
@@ -284,7 +286,7 @@ final class GuardTable {
                 statement.setQueryTimeout(timeoutSeconds);
             }
             for (int at = 0; at < parameters.length; at++) {
-                statement.setObject(at + 1, parameters[at]);
+                dialect.bind(statement, at + 1, parameters[at]);
             }
             return statement;
         } catch (SQLException | RuntimeException | Error e) {

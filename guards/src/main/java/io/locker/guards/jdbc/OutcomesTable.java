@@ -44,9 +44,9 @@ final class OutcomesTable {
         String marks = String.join(", ", Collections.nCopies(clients.size(), "?"));
         String sql = "select client, answered, outcomes from $t where resource = ? and client in (" + marks + ")";
         try (PreparedStatement query = connection.prepareStatement(dialect.fill(sql, table))) {
-            query.setString(1, resource);
+            dialect.bind(query, 1, resource);
             for (int i = 0; i < clients.size(); i++) {
-                query.setString(i + 2, clients.get(i));
+                dialect.bind(query, i + 2, clients.get(i));
             }
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
@@ -84,9 +84,9 @@ final class OutcomesTable {
             for (Map.Entry<String, AppliedOperations> one : applied.entrySet()) {
                 if (one.getValue().isNew() == isNew) {
                     change.setLong(1, one.getValue().leastOpen());
-                    change.setString(2, one.getValue().text());
-                    change.setString(3, resource);
-                    change.setString(4, one.getKey());
+                    dialect.bind(change, 2, one.getValue().text());
+                    dialect.bind(change, 3, resource);
+                    dialect.bind(change, 4, one.getKey());
                     change.addBatch();
                 }
             }
@@ -100,7 +100,7 @@ final class OutcomesTable {
                 connection.prepareStatement(dialect.fill("delete from $t where seen_at <= $s - ?" + more, table))) {
             delete.setLong(1, seconds);
             for (int i = 0; i < parameters.length; i++) {
-                delete.setString(i + 2, parameters[i]);
+                dialect.bind(delete, i + 2, parameters[i]);
             }
             return delete.executeUpdate();
         }

@@ -1,6 +1,7 @@
 package io.locker.guards.jdbc;
 
 import io.locker.api.Hold;
+import io.locker.internal.SqlFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.ExecutionException;
@@ -38,7 +39,7 @@ final class RetriedTransaction {
                 failure = e;
             }
             boolean mayPass =
-                    SqlErrors.isConflict(failure) || (maybeCommitted && SqlErrors.isConnectionFailure(failure));
+                    SqlFailure.isConflict(failure) || (maybeCommitted && SqlFailure.isConnectionFailure(failure));
             if (!mayPass || tries >= TRIES || !hold.isValid()) {
                 throw failure;
             }
@@ -102,7 +103,7 @@ final class RetriedTransaction {
         try {
             connection.commit();
         } catch (SQLException e) {
-            if (!SqlErrors.isConnectionFailure(e)) {
+            if (!SqlFailure.isConnectionFailure(e)) {
                 throw e;
             }
             throw new UnansweredCommitException(e);

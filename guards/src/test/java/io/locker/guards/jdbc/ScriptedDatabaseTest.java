@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
+import io.locker.internal.SqlFailure;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
@@ -44,7 +45,8 @@ final class ScriptedDatabaseTest {
         Queue<Object> responses = new ArrayDeque<>(List.of(script));
         PreparedStatement statement = fake(PreparedStatement.class, (name, arguments) -> switch (name) {
             case "executeUpdate", "executeQuery" -> respond(responses.remove());
-            case "setObject" -> parameters.add(arguments[1]);
+            case "setNString" -> parameters.add("N" + arguments[1]);
+            case "setObject", "setString" -> parameters.add(arguments[1]);
             default -> false;
         });
         return fake(Connection.class, (name, arguments) -> switch (name) {
@@ -101,9 +103,34 @@ final class ScriptedDatabaseTest {
 
     @Test
     void errorsWithAVendorsOwnStateAreRecognized() {
-        assertThat(SqlErrors.isConflict(new SQLException("", "57033", -913))).isTrue();
-        assertThat(SqlErrors.isTimeout(new SQLException("", "S0045", 1222))).isTrue();
-        assertThat(SqlErrors.isExistingTable(new SQLException("", "S0001", 2714)))
+        assertThat(SqlFailure.isConflict(new SQLException("", "57033", -913))).isTrue();
+        assertThat(SqlFailure.isTimeout(new SQLException("", "S0045", 1222))).isTrue();
+        assertThat(SqlFailure.isExistingTable(new SQLException("", "S0001", 2714)))
                 .isTrue();
+    }
+
+    @Test
+    void sqlServerGetsNamesInUnicode() throws SQLException {
+        guard.check(connection(SQL_SERVER, 1), OFFER);
+        new OutcomesTable(connection(SQL_SERVER, 1), "outcomes").forget(" and resource = ?", 0, "carts");
+
+        assertThat(parameters).containsExactly(5L, "Norders", 5L, "Ncarts");
+    }
+
+    @Test
+    void aNullInAnAddedColumnIsNoDuplicate() {
+        SQLException notNull = new SQLException("", "23000", 515);
+
+        assertThatThrownBy(() -> guard.check(connection(SQL_SERVER, 0, List.of(), notNull), OFFER))
+                .isSameAs(notNull);
+    }
+
+    @Test
+    void tidbIsRefusedByName() {
+        DatabaseMetaData about = fake(
+                DatabaseMetaData.class, (getter, none) -> getter.endsWith("Name") ? "MySQL" : "8.0.11-TiDB-v7.2.0");
+        Connection tidb = fake(Connection.class, (name, arguments) -> name.equals("getMetaData") ? about : false);
+
+        assertThatThrownBy(() -> guard.check(tidb, OFFER)).hasMessageContaining("does not support TiDB");
     }
 }

@@ -35,6 +35,11 @@ public final class RequestRunner {
         /** Returns the exception for a request that was not sent. */
         LockException notConnected(SQLException e);
 
+        /** Returns the exception for a request that was not sent, by a client that has had a connection before. */
+        default LockException notReconnected(SQLException e) {
+            return notConnected(e);
+        }
+
         /** Returns the exception for a request that was sent; {@code changes} is false if it is safe to repeat. */
         LockException failed(SQLException e, boolean changes);
     }
@@ -58,6 +63,7 @@ public final class RequestRunner {
     private final ConnectionSource connections;
     private final Errors errors;
     private volatile long deniedUntil = System.nanoTime();
+    private volatile boolean hasConnected;
 
     public RequestRunner(ConnectionSource connections, Errors errors) {
         this.connections = connections;
@@ -124,9 +130,11 @@ public final class RequestRunner {
 
     private BorrowedConnection borrow(Purpose use, long deadline) {
         try {
-            return connections.borrow(use, deadline);
+            BorrowedConnection loan = connections.borrow(use, deadline);
+            hasConnected = true;
+            return loan;
         } catch (SQLException e) {
-            throw errors.notConnected(e);
+            throw hasConnected ? errors.notReconnected(e) : errors.notConnected(e);
         }
     }
 }

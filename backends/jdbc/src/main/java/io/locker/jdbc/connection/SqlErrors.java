@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.SqlFailure;
 import io.locker.jdbc.connection.RequestRunner.Fault;
 import java.sql.SQLException;
 import java.util.regex.Matcher;
@@ -64,7 +65,7 @@ public final class SqlErrors implements RequestRunner.Errors {
     @Override
     public Fault classify(SQLException e) {
         return switch (SqlFailure.of(e)) {
-            case BROKEN, NO_DATABASE, LOGIN_REFUSED -> Fault.BROKEN;
+            case BROKEN, NO_DATABASE, UNKNOWN_DATABASE, LOGIN_REFUSED -> Fault.BROKEN;
             case READ_ONLY -> Fault.READ_ONLY;
             case DENIED -> Fault.DENIED;
             default -> Fault.FAILED;
@@ -77,11 +78,17 @@ public final class SqlErrors implements RequestRunner.Errors {
         return switch (SqlFailure.of(e)) {
             case LOGIN_REFUSED, DENIED ->
                 new NotPermittedException("The database refused the login." + fields(cause), cause);
-            case NO_DATABASE, NO_SCHEMA, UNUSABLE ->
+            case NO_DATABASE, UNKNOWN_DATABASE, NO_SCHEMA, UNUSABLE ->
                 BackendUnavailableException.lasting(
                         "The driver cannot open the database; check the URL." + fields(cause), cause);
             default -> new BackendUnavailableException("Could not connect to the database." + fields(cause), cause);
         };
+    }
+
+    /** The database's name has worked before, so the server does not know it only while it restarts. */
+    @Override
+    public LockException notReconnected(SQLException e) {
+        return SqlFailure.of(e) == SqlFailure.UNKNOWN_DATABASE ? failed(e, false) : notConnected(e);
     }
 
     @Override
@@ -94,7 +101,8 @@ public final class SqlErrors implements RequestRunner.Errors {
                         "The user lacks a privilege; grant select, insert, update and delete on Locker's table."
                                 + fields,
                         cause);
-            case UNUSABLE -> BackendUnavailableException.lasting("Locker cannot use this database." + fields, cause);
+            case UNUSABLE, OTHER_CONSTRAINT ->
+                BackendUnavailableException.lasting("Locker cannot use this database." + fields, cause);
             case NO_SCHEMA ->
                 BackendUnavailableException.lasting(
                         "The schema does not exist; create it, or correct the prefix." + fields, cause);

@@ -1,7 +1,8 @@
 package io.locker.jdbc.portable;
 
+import io.locker.internal.SqlFailure;
+import io.locker.internal.SqlProduct;
 import io.locker.jdbc.connection.Connections;
-import io.locker.jdbc.connection.SqlFailure;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
  * @param embedded whether the database runs in this process
  * @param inMemory whether the database has no files
  */
-record Database(Product product, String name, String version, boolean embedded, boolean inMemory, Commits commits) {
+record Database(SqlProduct product, String name, String version, boolean embedded, boolean inMemory, Commits commits) {
     private static final Pattern EMBEDDED =
             Pattern.compile("(?i)jdbc:(h2:(?!tcp:|ssl:)|hsqldb:(?!hsqls?:|https?:)|derby:(?!//)|sqlite:)");
     private static final Pattern IN_MEMORY =
@@ -43,7 +44,7 @@ record Database(Product product, String name, String version, boolean embedded, 
                             + " jdbc:h2:mem:locks.",
                     SqlFailure.UNUSABLE_STATE);
         }
-        Product product = Product.of(connection);
+        SqlProduct product = SqlProduct.of(connection);
         return new Database(
                 product,
                 about.getDatabaseProductName(),
@@ -70,7 +71,7 @@ record Database(Product product, String name, String version, boolean embedded, 
     /** Oracle shows its setting only to privileged users, and waits for the log by default. */
     boolean isDurable() {
         return !inMemory
-                && (commits == Commits.BEFORE_RESPONSE || (commits == Commits.UNKNOWN && product == Product.ORACLE));
+                && (commits == Commits.BEFORE_RESPONSE || (commits == Commits.UNKNOWN && product == SqlProduct.ORACLE));
     }
 
     boolean hasClock() {

@@ -3,10 +3,11 @@ package io.locker.jdbc.portable;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.SqlFailure;
+import io.locker.internal.SqlProduct;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
 import io.locker.jdbc.connection.SqlErrors;
-import io.locker.jdbc.connection.SqlFailure;
 import io.locker.spi.VersionedStore;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -22,14 +23,14 @@ import java.util.Set;
  *
  * @param inAttempt whether the caller is one of the runner's threads, which must not wait for another
  */
-record ItemTable(SqlRequests requests, Product product, String name, Duration timeout, boolean inAttempt)
+record ItemTable(SqlRequests requests, SqlProduct product, String name, Duration timeout, boolean inAttempt)
         implements SchemaRepair.Schema {
     static final int MAX_VALUE_BYTES = 1_000_000;
 
     private static final int VERSION_BYTES = 36;
     private static final Set<Integer> BINARY = Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB);
 
-    ItemTable(SqlRequests requests, Product product, String name, Duration timeout) {
+    ItemTable(SqlRequests requests, SqlProduct product, String name, Duration timeout) {
         this(requests, product, name, timeout, false);
     }
 
@@ -41,11 +42,11 @@ record ItemTable(SqlRequests requests, Product product, String name, Duration ti
         return inAttempt ? requests.send(timeout, work) : requests.ask(timeout, work);
     }
 
-    static String definition(Product product, String name) {
+    static String definition(SqlProduct product, String name) {
         return "create table " + name + " (item_key " + product.keyType(VersionedStore.MAX_KEY_LENGTH)
                 + " not null primary key, item_version " + product.keyType(VERSION_BYTES)
                 + " not null, item_value " + product.valueType(MAX_VALUE_BYTES) + " not null)"
-                + (product == Product.MYSQL ? " engine = InnoDB" : "");
+                + product.tableOptions();
     }
 
     /** Returns whether the table exists. Refuses one that was created with other types. */
@@ -124,6 +125,12 @@ record ItemTable(SqlRequests requests, Product product, String name, Duration ti
                         "This user may not create Locker's table; have an administrator create it, and grant select,"
                                 + " insert, update and delete on it. "
                                 + requests.errors().server() + " sql=" + sql,
+                        e.getCause());
+            }
+            if (SqlErrors.isCausedBy(e, SqlFailure.UNUSABLE)) {
+                throw BackendUnavailableException.lasting(
+                        "The database rejects the definition of Locker's table; create it with binary types that the"
+                                + " database has. sql=" + sql + " detail=" + e.getMessage(),
                         e.getCause());
             }
             throw e;

@@ -2,12 +2,12 @@ package io.locker.jdbc.portable;
 
 import io.locker.internal.Dependencies;
 import io.locker.internal.PasswordSource;
+import io.locker.internal.SqlFailure;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.LoginHints;
 import io.locker.jdbc.connection.SqlErrors;
-import io.locker.jdbc.connection.SqlFailure;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import java.sql.Connection;

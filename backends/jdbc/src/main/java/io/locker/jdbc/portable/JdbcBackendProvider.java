@@ -1,9 +1,9 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.SqlFailure;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
-import io.locker.jdbc.connection.SqlFailure;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;

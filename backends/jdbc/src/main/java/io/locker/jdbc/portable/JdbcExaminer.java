@@ -1,9 +1,10 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.SqlFailure;
+import io.locker.internal.SqlProduct;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
-import io.locker.jdbc.connection.SqlFailure;
 import io.locker.jdbc.portable.Database.Commits;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
@@ -51,7 +52,7 @@ final class JdbcExaminer {
     }
 
     private static void examineServer(Database database, Checkup checkup) {
-        checkup.version(database.name(), database.version(), database.product() == Product.H2 ? "2.1" : "");
+        checkup.version(database.name(), database.version(), database.product() == SqlProduct.H2 ? "2.1" : "");
         if (!database.embedded()) {
             checkup.sound(Check.CONNECTION, "The server accepts the login.");
             checkup.notChecked(
@@ -84,7 +85,7 @@ final class JdbcExaminer {
                     database.product().delayedCommitsFix());
         } else if (database.commits() == Commits.UNKNOWN) {
             checkup.notChecked(Check.DURABILITY, "The database does not tell this user when it writes commits.");
-        } else if (database.product() == Product.H2) {
+        } else if (database.product() == SqlProduct.H2) {
             checkup.finding(
                     Check.DURABILITY,
                     "H2 writes each commit but does not sync it, so a power failure can undo a grant.",

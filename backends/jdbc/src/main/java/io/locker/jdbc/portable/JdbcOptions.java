@@ -2,6 +2,7 @@ package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.SqlProduct;
 import io.locker.jdbc.connection.BackgroundConnect;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.DataSourceStrategy;
@@ -143,18 +144,19 @@ public final class JdbcOptions {
      * Returns the SQL that creates the table, for an administrator to run. No I/O.
      *
      * @param database {@code h2}, {@code hsqldb}, {@code derby}, {@code sqlserver}, {@code oracle}, {@code db2},
-     *     {@code postgresql}, {@code mysql} or {@code sqlite}; or {@code other} for the types of the SQL standard
+     *     {@code firebird}, {@code postgresql}, {@code mysql} or {@code sqlite}; or {@code other} for the types of the
+     *     SQL standard
      * @return one statement, with a semicolon and a line break
      * @throws IllegalArgumentException if the database is none of these
      */
     public String script(String database) {
         Objects.requireNonNull(database, "database");
-        for (Product product : Product.values()) {
+        for (SqlProduct product : SqlProduct.values()) {
             if (product.id().equals(database)) {
                 return ItemTable.definition(product, table()) + ";\n";
             }
         }
         throw new IllegalArgumentException("Locker has no script for this database. database=" + database + " known="
-                + Arrays.stream(Product.values()).map(Product::id).toList());
+                + Arrays.stream(SqlProduct.values()).map(SqlProduct::id).toList());
     }
 }

@@ -1,8 +1,9 @@
 package io.locker.jdbc.portable;
 
+import io.locker.internal.SqlFailure;
+import io.locker.internal.SqlProduct;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.Dialect;
-import io.locker.jdbc.connection.SqlFailure;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -45,13 +46,13 @@ final class PortableDialect implements Dialect {
 
     @Override
     public int networkTimeout(Connection connection) throws SQLException {
-        return Product.of(connection).hasNetworkTimeout() ? connection.getNetworkTimeout() : 0;
+        return SqlProduct.of(connection).hasNetworkTimeout() ? connection.getNetworkTimeout() : 0;
     }
 
     /** Does not just try, because HikariCP discards a connection that reports an unsupported feature. */
     @Override
     public void setNetworkTimeout(Connection connection, int millis) throws SQLException {
-        if (Product.of(connection).hasNetworkTimeout()) {
+        if (SqlProduct.of(connection).hasNetworkTimeout()) {
             connection.setNetworkTimeout(Runnable::run, millis);
         }
     }
@@ -69,7 +70,7 @@ final class PortableDialect implements Dialect {
         if (connection.getAutoCommit()) {
             return false;
         }
-        String query = Product.of(connection).openTransactionQuery();
+        String query = SqlProduct.of(connection).openTransactionQuery();
         if (!query.isEmpty()) {
             return !Connections.queryText(connection, query).equals("0");
         }

@@ -1,12 +1,12 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.SqlFailure;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.RequestRunner;
 import io.locker.jdbc.connection.SqlErrors;
-import io.locker.jdbc.connection.SqlFailure;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import io.locker.versioned.Attempt;

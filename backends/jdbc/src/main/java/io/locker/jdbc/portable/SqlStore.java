@@ -2,9 +2,10 @@ package io.locker.jdbc.portable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.locker.internal.SqlFailure;
+import io.locker.internal.SqlProduct;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
-import io.locker.jdbc.connection.SqlFailure;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ServerClock;
 import io.locker.spi.TimeSource;
@@ -160,7 +161,7 @@ final class SqlStore extends AbstractVersionedStore {
 
     /** H2 would apply a statement's timeout to the whole connection, which may be borrowed. It limits waits itself. */
     private void bind(PreparedStatement statement, int seconds, String... parameters) throws SQLException {
-        if (database.product() != Product.H2) {
+        if (database.product() != SqlProduct.H2) {
             statement.setQueryTimeout(seconds);
         }
         for (int i = 0; i < parameters.length; i++) {

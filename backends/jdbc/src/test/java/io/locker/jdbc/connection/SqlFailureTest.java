@@ -2,7 +2,9 @@ package io.locker.jdbc.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.SqlFailure;
 import java.sql.SQLException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,6 +14,8 @@ final class SqlFailureTest {
     @ParameterizedTest
     @CsvSource(textBlock = """
             23000, 2627, DUPLICATE_KEY
+            23000, 515, OTHER_CONSTRAINT
+            23000, 547, OTHER_CONSTRAINT
             40001, 1205, CONFLICT
             S0002, 208, NO_TABLE
             S0001, 18456, LOGIN_REFUSED
@@ -20,6 +24,8 @@ final class SqlFailureTest {
             S0001, 18487, LOGIN_REFUSED
             S0001, 2760, DENIED
             23000, 1, DUPLICATE_KEY
+            23000, 1400, OTHER_CONSTRAINT
+            23000, 2290, OTHER_CONSTRAINT
             61000, 60, CONFLICT
             42000, 942, NO_TABLE
             72000, 1017, LOGIN_REFUSED
@@ -53,5 +59,17 @@ final class SqlFailureTest {
     void aCancelledOrCutOffWriteHasAnUnknownOutcome(String state, int code) {
         assertThat(new SqlErrors("test", "").failed(new SQLException("", state, code), true))
                 .isInstanceOf(OutcomeUnknownException.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"S0001, 4060", "08006, 12514", "66000, 12514", "66000, 12505"})
+    void anUnknownDatabaseIsAnOutageOnlyIfItWasKnown(String state, int code) {
+        SqlErrors errors = new SqlErrors("test", "");
+        SQLException unknown = new SQLException("", state, code);
+
+        assertThat(((BackendUnavailableException) errors.notConnected(unknown)).mayPass())
+                .isFalse();
+        assertThat(((BackendUnavailableException) errors.notReconnected(unknown)).mayPass())
+                .isTrue();
     }
 }
