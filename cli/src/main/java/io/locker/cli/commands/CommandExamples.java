@@ -43,6 +43,7 @@ final class CommandExamples {
             entry("locker cluster remove", List.of("locker cluster remove --at locker://node-1 NODE")),
             entry("locker cluster transfer", List.of("locker cluster transfer --at locker://node-1")),
             entry("locker cluster backup", List.of("locker cluster backup --at locker://node-1 locks.backup")),
+            entry("locker setup", List.of("locker setup --at postgresql://owner@db/app")),
             entry("locker schema", List.of("locker schema --schema locks | psql -d app")),
             entry("locker nis-accounts", List.of("locker nis-accounts --secret-file /etc/locker/nis.secret")),
             entry("locker nis-map", List.of("locker nis-map --at redis://cache --domain locks")),

@@ -32,6 +32,7 @@ final class CommonOptions {
     private @Nullable Supplier<Locker> attempt;
 
     private boolean reported;
+    private boolean checksSchema;
 
     String address() {
         return CliLockerFactory.address(at);
@@ -84,10 +85,22 @@ final class CommonOptions {
                 + ". place=" + shown());
     }
 
-    /** Opens a client that creates no table, topic or file. Only {@code run} and {@code doctor --create} do that. */
+    /**
+     * Opens a client that creates no table, topic or file. {@code run}, {@code setup} and {@code doctor --create} do
+     * that.
+     */
     Locker open() {
         Supplier<Locker> earlier = attempt;
         attempt = null;
-        return earlier == null ? CliLockerFactory.openExisting(at, CliLockerFactory.lease(LEASE)) : earlier.get();
+        if (earlier != null) {
+            return earlier.get();
+        }
+        Duration lease = CliLockerFactory.lease(LEASE);
+        return checksSchema ? CliLockerFactory.openAndCheckSchema(at, lease) : CliLockerFactory.openExisting(at, lease);
+    }
+
+    /** Makes {@link #open} tell the user if the backend's schema is not up to date. */
+    void checkSchema() {
+        checksSchema = true;
     }
 }

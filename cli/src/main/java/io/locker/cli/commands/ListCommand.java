@@ -35,6 +35,7 @@ final class ListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         PrintStream out = Terminal.out();
+        where.checkSchema();
         if (where.reportMissingStore()) {
             out.print(json ? "[]\n" : "");
             return ExitCode.OK;

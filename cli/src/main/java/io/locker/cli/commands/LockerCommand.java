@@ -39,6 +39,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             DoctorCommand.class,
             ServerPlaceholderCommand.class,
             ClusterCommand.class,
+            SetupCommand.class,
             SchemaCommand.class,
             NisAccountsCommand.class,
             NisMapCommand.class,

@@ -3,8 +3,11 @@ package io.locker.cli.support;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.internal.NotSetUp;
+import io.locker.internal.UpgradableSchema;
 import io.locker.jdbc.file.FileBackendProvider;
+import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
@@ -71,11 +74,48 @@ public final class CliLockerFactory {
      * @throws CommandException if the address is invalid
      */
     public static Locker open(BackendUri uri, Duration lease, boolean mayCreate) {
+        return using(openBackend(uri, mayCreate), uri, lease);
+    }
+
+    /**
+     * Opens a client as {@link #openExisting} does, and tells the user if the backend's schema is not up to date.
+     *
+     * @param at as for {@link #address}
+     * @param lease how long the client's holds outlive this process
+     * @return a client, to be closed
+     */
+    public static Locker openAndCheckSchema(@Nullable String at, Duration lease) {
+        BackendUri uri = read(address(at));
+        Backend backend = openBackend(uri, false);
+        if (backend instanceof UpgradableSchema schema) {
+            try {
+                schema.advice().ifPresent(Terminal::say);
+            } catch (LockException e) {
+                // The command's own requests report the failure.
+            }
+        }
+        return using(backend, uri, lease);
+    }
+
+    /**
+     * Opens a backend without a client.
+     *
+     * @param at as for {@link #address}
+     * @param mayCreate false for a backend like that of {@link #openExisting}
+     * @return a backend, to be closed
+     * @throws CommandException if the address is invalid
+     */
+    public static Backend openBackend(@Nullable String at, boolean mayCreate) {
+        return openBackend(read(address(at)), mayCreate);
+    }
+
+    private static Backend openBackend(BackendUri uri, boolean mayCreate) {
         BackendProvider provider = provider(uri);
-        return connect(
-                uri,
-                () -> Locker.using(
-                        mayCreate ? provider.open(request(uri)) : provider.openExisting(request(uri)), options(lease)));
+        return connect(uri, () -> mayCreate ? provider.open(request(uri)) : provider.openExisting(request(uri)));
+    }
+
+    private static Locker using(Backend backend, BackendUri uri, Duration lease) {
+        return connect(uri, () -> Locker.using(backend, options(lease)));
     }
 
     /**

@@ -6,6 +6,7 @@ import static io.locker.jdbc.mysql.MysqlStatement.text;
 import static io.locker.jdbc.mysql.MysqlStatement.textList;
 
 import io.locker.api.LockName;
+import io.locker.internal.UpgradableSchema;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
@@ -22,7 +23,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Locks in a MySQL or MariaDB database. Each request is one call of a stored procedure. */
-final class MysqlBackend implements StoreBackend {
+final class MysqlBackend implements StoreBackend, UpgradableSchema {
     private static final Set<Capability> CAN = Set.of(
             Capability.FENCED,
             Capability.FIFO,
@@ -133,6 +134,16 @@ final class MysqlBackend implements StoreBackend {
                 .takeWhile(name -> name.startsWith(prefix))
                 .map(LockName::new)
                 .toList();
+    }
+
+    @Override
+    public List<String> outdatedParts() {
+        return schema.outdatedParts();
+    }
+
+    @Override
+    public void upgrade() {
+        schema.upgrade();
     }
 
     @Override

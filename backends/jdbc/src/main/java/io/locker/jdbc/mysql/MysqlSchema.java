@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.NotSetUp;
+import io.locker.internal.UpgradableSchema;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
@@ -19,6 +20,7 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -29,7 +31,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Names, installs and checks the tables and procedures of one prefix. */
-final class MysqlSchema implements SchemaRepair.Schema {
+final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     private static final System.Logger LOG = System.getLogger(MysqlSchema.class.getName());
     private static final int VERSION = 1;
 
@@ -185,16 +187,7 @@ final class MysqlSchema implements SchemaRepair.Schema {
         boolean installed = hasVersion(present);
         if (installed && missing(present).isEmpty()) {
             examineEngines(checkup);
-            if (hasRow(
-                    "select 1 from information_schema.routines where routine_schema = convert(? using utf8mb4)"
-                            + " and routine_name = '" + prefix + "_issue' and routine_definition like '%stripe%'"
-                            + " and routine_definition not like '%v_markers%'",
-                    database)) {
-                checkup.notChecked(
-                        Check.DURABILITY,
-                        "A procedure of an earlier release lets clients write during a restore; drop it, and the next"
-                                + " client installs the current one. procedure=" + prefix + "_issue");
-            }
+            advice().ifPresent(advice -> checkup.notChecked(Check.VERSION, advice));
             return;
         }
         checkup.reportNotSetUp();
@@ -210,6 +203,59 @@ final class MysqlSchema implements SchemaRepair.Schema {
                             + " missing=" + lacking,
                     Guarantee.PROGRESS,
                     "Have an administrator run the script that locker schema --mysql prints, with its grants.");
+        }
+    }
+
+    @Override
+    public List<String> outdatedParts() {
+        Set<String> present = presentObjects();
+        List<String> parts = new ArrayList<>(missing(present).stream()
+                .flatMap(sql -> CREATED.matcher(sql).results().limit(1))
+                .map(created -> created.group(1) + " " + created.group(2))
+                .toList());
+        parts.addAll(optional.missing(present));
+        if (hasOldIssueProcedure()) {
+            parts.add("procedure " + prefix + "_issue");
+        }
+        return parts;
+    }
+
+    /** Its first version lets clients write during a restore. Only its owner and administrators can see its text. */
+    private boolean hasOldIssueProcedure() {
+        return hasRow(
+                "select 1 from information_schema.routines where routine_schema = convert(? using utf8mb4)"
+                        + " and routine_name = '" + prefix + "_issue' and routine_definition like '%stripe%'"
+                        + " and routine_definition not like '%v_markers%'",
+                database);
+    }
+
+    /** Opening has installed the required objects, unless a restore may be running. */
+    @Override
+    public void upgrade() {
+        Set<String> present = presentObjects();
+        if (!missing(present).isEmpty()) {
+            return;
+        }
+        optional.prepare(present, Duration.ZERO);
+        if (hasOldIssueProcedure()
+                && !InstallationRequirements.missingPrivileges(sender, database).contains("CREATE ROUTINE")) {
+            replaceIssueProcedure();
+        }
+    }
+
+    /** MySQL cannot replace a procedure in one step; a client that calls it in between waits as for a restore. */
+    private void replaceIssueProcedure() {
+        InstallationRequirements.requireSuitableSession(sender);
+        String create = "create procedure if not exists";
+        String definition = statements("schema.sql").stream()
+                .filter(sql -> sql.startsWith(create + " @database@" + prefix + "_issue("))
+                .findFirst()
+                .orElseThrow();
+        if (hasRow("select 1 from dual where @@version like '%MariaDB%'")) {
+            execute(definition.replace(create, "create or replace procedure"));
+        } else {
+            execute("drop procedure if exists " + name("issue"));
+            execute(definition);
         }
     }
 

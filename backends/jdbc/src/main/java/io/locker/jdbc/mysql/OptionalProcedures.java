@@ -37,8 +37,15 @@ final class OptionalProcedures {
      *     and would stop if one already existed; zero if this client has just found that no restore is running
      */
     void prepare(Set<String> present, Duration quietPeriod) {
-        usable = NAMES.stream().allMatch(name -> present.contains("procedure " + prefix + "_" + name))
-                || tryInstall(quietPeriod);
+        usable = missing(present).isEmpty() || tryInstall(quietPeriod);
+    }
+
+    /** Returns those of the procedures that are not among the objects of the catalog. */
+    List<String> missing(Set<String> present) {
+        return NAMES.stream()
+                .map(name -> "procedure " + prefix + "_" + name)
+                .filter(object -> !present.contains(object))
+                .toList();
     }
 
     private boolean tryInstall(Duration quietPeriod) {

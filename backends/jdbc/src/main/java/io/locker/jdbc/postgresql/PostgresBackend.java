@@ -1,6 +1,7 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockName;
+import io.locker.internal.UpgradableSchema;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.Capabilities;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Locks in a PostgreSQL database, for any number of processes on any machines. */
-final class PostgresBackend implements StoreBackend {
+final class PostgresBackend implements StoreBackend, UpgradableSchema {
 
     /*
      * Every request is one call of a function in the database, so that it is one round trip and one transaction;
@@ -36,6 +37,7 @@ final class PostgresBackend implements StoreBackend {
     private static final int MAX_DOCUMENT = 64 << 20;
 
     private final PostgresRequestSender calls;
+    private final PostgresSchema tables;
     private final PostgresRecordStore store;
     private final PostgresWakeUps watch;
     private final PostgresSessionStore sessions;
@@ -51,7 +53,8 @@ final class PostgresBackend implements StoreBackend {
         store = new PostgresRecordStore(calls, schema, optionalFunctions, key);
         watch = new PostgresWakeUps(calls, key, epoch);
         boolean woken = options.listening() && watch.start();
-        recovery = new PostgresRecovery(new PostgresSchema(options.schema(), calls), epoch, policy);
+        tables = new PostgresSchema(options.schema(), calls);
+        recovery = new PostgresRecovery(tables, epoch, policy);
         sessions = new PostgresSessionStore(calls, schema, watch, recovery, key);
         Set<Capability> can = EnumSet.complementOf(EnumSet.copyOf(UNSUPPORTED));
         if (!woken) {
@@ -140,6 +143,16 @@ final class PostgresBackend implements StoreBackend {
     @Override
     public boolean hasGlobalRevisions() {
         return true;
+    }
+
+    @Override
+    public List<String> outdatedParts() {
+        return tables.outdatedParts();
+    }
+
+    @Override
+    public void upgrade() {
+        tables.upgrade();
     }
 
     @Override

@@ -161,7 +161,11 @@ final class PostgresExaminer {
             return;
         }
         List<String> missing = texts(MISSING_RIGHTS, schema, schema, schema);
-        if (!missing.isEmpty()) {
+        if (missing.isEmpty()) {
+            new PostgresSchema(options.schema(), calls)
+                    .advice()
+                    .ifPresent(advice -> checkup.notChecked(Check.VERSION, advice));
+        } else {
             checkup.finding(
                     Check.RIGHTS,
                     "This user lacks privileges that a client needs." + field + " missing=" + missing,

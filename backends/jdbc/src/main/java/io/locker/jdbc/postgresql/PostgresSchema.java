@@ -3,6 +3,7 @@ package io.locker.jdbc.postgresql;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.NotSetUp;
+import io.locker.internal.UpgradableSchema;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
@@ -12,11 +13,14 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the tables of a new schema, and refuses a schema that this version cannot use. */
-final class PostgresSchema {
+final class PostgresSchema implements UpgradableSchema {
     private static final System.Logger LOG = System.getLogger(PostgresSchema.class.getName());
     private static final int VERSION = 1;
 
@@ -288,6 +292,27 @@ final class PostgresSchema {
             boolean unusedToo = ensure(HAS_SIGNED_WAKE_UPS, "signed.sql");
         }
         return hasFunctions;
+    }
+
+    @Override
+    public List<String> outdatedParts() {
+        return Stream.of(
+                        Map.entry("optional functions", HAS_OPTIONAL),
+                        Map.entry("planner settings", HAS_PLANNER_SETTINGS),
+                        Map.entry("signed wake-ups", HAS_SIGNED_WAKE_UPS))
+                .filter(part -> !holds(part.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    @Override
+    public void upgrade() {
+        if (!prepareUnlessRestoring()) {
+            throw new BackendUnavailableException(
+                    "A restore may be running, so nothing was installed; try again when it has ended. schema=" + schema,
+                    null);
+        }
+        boolean unused = prepareOptionalFunctions();
     }
 
     boolean hasOptionalFunctions() {
