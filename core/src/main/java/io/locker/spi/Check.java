@@ -24,6 +24,6 @@ public enum Check {
     ACQUIRE,
     /** Whether a released lock passes to a waiting client. */
     HAND_OVER,
-    /** Whether all hosts of the address serve the same locks. */
+    /** Whether the address leads to one set of locks: on all its hosts, and in one store of a database. */
     EXCLUSION
 }

@@ -16,9 +16,9 @@ final class JdbcUrlParser {
     private static final Pattern OWN_PARAMETER =
             Pattern.compile("(?i)[?&;](locker\\.[a-z]*+|passwordFile)=([^?&;]*+)(?:;$)?");
 
-    /** Also matches behind the prefix of a driver that wraps another, as in {@code jdbc:p6spy:postgresql:}. */
+    /** Only SQLite also matches behind a wrapping driver; the others get their native store through it. */
     private static final Pattern OWN_BACKEND =
-            Pattern.compile("(?i)(?:[a-z0-9-]++:){0,2}?(postgresql|mysql|mariadb|sqlite):");
+            Pattern.compile("(?i)(?:(?:[a-z0-9-]++:){1,2}?(?=sqlite:))?(postgresql|mysql|mariadb|sqlite):");
 
     private JdbcUrlParser() {}
 
@@ -42,7 +42,7 @@ final class JdbcUrlParser {
         return new BackendUri(SCHEME, url.substring(0, urlEnd), parameters);
     }
 
-    /** The portable backend would keep a second set of locks in such a database, which excludes none of the first. */
+    /** The backend's own address uses the same driver, and also finds the primary and checks the parameters. */
     private static void refuseOwnBackend(String url) {
         Matcher database = OWN_BACKEND.matcher(url);
         if (database.lookingAt()) {

@@ -59,7 +59,7 @@ final class JdbcUrlParserTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"postgresql://db/a", "p6spy:postgresql://db/a", "mariadb:sequential://db/a", "sqlite:a"})
+    @ValueSource(strings = {"postgresql://db/a", "p6spy:sqlite:a", "mariadb:sequential://db/a", "sqlite:a"})
     void aDatabaseWithItsOwnBackendGetsNoSecondSetOfLocks(String url) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> BackendUri.parse("jdbc:" + url))

@@ -72,9 +72,7 @@ final class LockerFactory {
     private Locker openDataSource(LockerOptions options) {
         DataSource source = dataSources.apply(settings.dataSource());
         try {
-            return Locker.using(
-                    DataSourceBackend.open(source, settings.namespace().orElse("locker"), options.requestTimeout()),
-                    options);
+            return Locker.using(DataSourceBackend.open(source, settings, options.requestTimeout()), options);
         } catch (NoClassDefFoundError e) {
             throw BackendUnavailableException.lasting(
                     "locker.use=data-source requires io.locker:locker-jdbc and the database's driver. missing="

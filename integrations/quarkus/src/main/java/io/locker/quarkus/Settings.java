@@ -51,9 +51,10 @@ final class Settings {
             throw new IllegalArgumentException(
                     "Set either locker.at to an address such as redis://localhost, or locker.use to data-source.");
         }
-        if (at.isPresent() && (dataSource().isPresent() || namespace().isPresent())) {
+        if (at.isPresent() && (dataSource().isPresent() || namespace().isPresent() || store().isPresent())) {
             throw new IllegalArgumentException(
-                    "locker.data-source and locker.namespace require locker.use; an address has its own parameters.");
+                    "locker.store, locker.data-source and locker.namespace require locker.use;"
+                            + " an address has its own parameters.");
         }
         return at;
     }
@@ -68,6 +69,10 @@ final class Settings {
 
     Optional<String> namespace() {
         return text("locker.namespace");
+    }
+
+    Optional<String> store() {
+        return text("locker.store");
     }
 
     LockerOptions clientOptions() {

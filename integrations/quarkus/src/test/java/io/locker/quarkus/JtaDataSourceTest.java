@@ -25,6 +25,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -71,6 +72,7 @@ final class JtaDataSourceTest {
                     Connection connection = closing.getConnection();
                     Statement statement = connection.createStatement()) {
                 statement.execute("drop schema if exists " + schema + " cascade");
+                statement.execute("drop table if exists " + schema + "_item");
             }
         }
     }
@@ -122,6 +124,21 @@ final class JtaDataSourceTest {
         Await.until("no connection is enlisted", () -> pool.getMetrics().activeCount() == 0);
         Narayana.MANAGER.commit();
         assertThat(query("select to_regnamespace('" + schema + "')")).isEqualTo(schema);
+    }
+
+    @Test
+    void aClientFollowsOneThatSelectedThePortableStore() throws Exception {
+        openPostgresPool();
+        for (String selection : List.of(" store=portable", "")) {
+            Settings settings =
+                    LockerFactoryTest.settings("use=data-source request-timeout=1m namespace=" + schema + selection);
+            try (Locker locker = new LockerFactory(settings, name -> pool).open()) {
+                locker.lock("order").acquire().close();
+            }
+        }
+
+        assertThat(query("select nspname from pg_namespace where nspname = '" + schema + "'"))
+                .isEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.locker.jdbc.connection;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.SqlProduct;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -11,16 +12,16 @@ public final class ProductName {
     private ProductName() {}
 
     /**
-     * Borrows a connection on this thread, and returns the name that its driver reports.
+     * Borrows a connection on this thread, and returns the product that its driver names.
      *
      * @param source the data source
-     * @return a name such as {@code PostgreSQL}
+     * @return the product
      * @throws BackendUnavailableException if there is no connection; neither message nor cause shows a URL's secrets
      * @throws NotPermittedException if the database refuses the login
      */
-    public static String of(DataSource source) {
+    public static SqlProduct of(DataSource source) {
         try (Connection connection = source.getConnection()) {
-            return connection.getMetaData().getDatabaseProductName();
+            return SqlProduct.of(connection);
         } catch (SQLException e) {
             throw SqlErrors.OF_DATA_SOURCE.notConnected(e);
         }

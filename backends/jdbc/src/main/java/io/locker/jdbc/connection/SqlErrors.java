@@ -122,7 +122,8 @@ public final class SqlErrors implements RequestRunner.Errors {
         return " " + server() + " code=" + SqlFailure.code(redacted) + " detail=" + redacted.getMessage();
     }
 
-    private SQLException redacted(SQLException e) {
+    /** Returns a copy without secrets and causes. */
+    public SQLException redacted(SQLException e) {
         String text = String.valueOf(e.getMessage());
         if (e.getCause() != null && !text.contains(String.valueOf(e.getCause().getMessage()))) {
             text += " (" + e.getCause() + ")";

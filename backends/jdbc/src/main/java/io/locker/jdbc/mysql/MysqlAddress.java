@@ -5,6 +5,7 @@ import io.locker.internal.Authority;
 import io.locker.internal.Credentials;
 import io.locker.internal.PasswordSource;
 import io.locker.internal.TlsOptions;
+import io.locker.jdbc.choice.StoreKind;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.time.Duration;
@@ -31,6 +32,7 @@ final class MysqlAddress {
             "prefix",
             "lookAgain",
             "connections",
+            StoreKind.PARAMETER,
             "user",
             "password",
             PasswordSource.PARAMETER,

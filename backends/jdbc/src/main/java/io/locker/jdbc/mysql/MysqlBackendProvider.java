@@ -3,8 +3,10 @@ package io.locker.jdbc.mysql;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.NotSetUp;
 import io.locker.internal.PasswordSource;
-import io.locker.jdbc.connection.ConnectionPool;
+import io.locker.jdbc.choice.SqlTarget;
+import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.portable.PortableStores;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;
@@ -55,9 +57,15 @@ public final class MysqlBackendProvider implements BackendProvider {
 
     private static Backend open(OpenRequest request, MysqlAddress address, Policy policy) {
         try {
-            ConnectionPool pool = MysqlConnector.pool(address, address.options().connections());
-            Backend backend = MysqlBackend.open(
-                    pool, address.options(), request.uri().toString(), request.requestTimeout(), policy);
+            SqlTarget target = MysqlConnector.target(address, request);
+            Backend backend = StoreKind.selectsPortable(request.uri())
+                    ? PortableStores.open(target, policy)
+                    : MysqlBackend.open(
+                            MysqlStores.pool(target),
+                            address.options(),
+                            target.shown(),
+                            request.requestTimeout(),
+                            policy);
             MysqlConnector.servers(address, request.requestTimeout()).warnInBackground();
             return backend;
         } catch (NoClassDefFoundError e) {

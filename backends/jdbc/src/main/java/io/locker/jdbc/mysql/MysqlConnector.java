@@ -3,10 +3,12 @@ package io.locker.jdbc.mysql;
 import io.locker.internal.HostRotation;
 import io.locker.internal.HostRotation.Failure;
 import io.locker.internal.SeparateServers;
+import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.LoginHints;
+import io.locker.spi.BackendProvider.OpenRequest;
 import java.net.ConnectException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -34,6 +36,14 @@ final class MysqlConnector implements ConnectionOpener {
 
     static ConnectionPool pool(MysqlAddress address, int connections) {
         return new ConnectionPool(new MysqlConnector(address), new MysqlDialect(), connections);
+    }
+
+    static SqlTarget target(MysqlAddress address, OpenRequest request) {
+        return new SqlTarget(
+                new MysqlConnector(address),
+                address.options().prefix(),
+                address.options().connections(),
+                request);
     }
 
     @Override

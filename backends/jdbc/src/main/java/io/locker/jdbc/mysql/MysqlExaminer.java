@@ -4,8 +4,11 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
+import io.locker.jdbc.choice.SqlTarget;
+import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.portable.PortableStores;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -56,18 +59,31 @@ final class MysqlExaminer {
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
                     .examine(servers, MysqlExaminer::requestTls);
         }
-        MysqlRequestSender sender = new MysqlRequestSender(
-                MysqlConnector.pool(address.withoutCreatingDatabase(), 1),
-                new MysqlErrors(request.uri().toString()),
-                request.requestTimeout());
+        SqlTarget target = MysqlConnector.target(address.withoutCreatingDatabase(), request);
         try {
-            new MysqlExaminer(sender, checkup).examine(address.options().prefix());
+            if (StoreKind.selectsPortable(request.uri())) {
+                PortableStores.examine(target, checkup);
+            } else {
+                examine(target, checkup);
+            }
             MysqlConnector.servers(address, request.requestTimeout()).examine(checkup);
         } catch (BackendUnavailableException e) {
             if (!address.wouldCreateDatabase(e)) {
                 throw e;
             }
             checkup.reportNotSetUp();
+        }
+    }
+
+    static void examine(SqlTarget target, Checkup checkup) {
+        MysqlRequestSender sender = new MysqlRequestSender(
+                MysqlStores.pool(target),
+                new MysqlErrors(target.shown()),
+                target.request().requestTimeout());
+        try {
+            if (sender.survey(target.prefix()).examine(StoreKind.NATIVE, checkup)) {
+                new MysqlExaminer(sender, checkup).examineServer(target.prefix());
+            }
         } finally {
             sender.close();
         }
@@ -89,7 +105,7 @@ final class MysqlExaminer {
                         .array());
     }
 
-    private void examine(String prefix) {
+    private void examineServer(String prefix) {
         sender.ask(Purpose.REQUEST, VARIABLES, ServerSettings::read)
                 .forEach(row -> variables.put(row.getKey(), row.getValue()));
         checkup.sound(Check.CONNECTION, "A writable server accepts the login.");

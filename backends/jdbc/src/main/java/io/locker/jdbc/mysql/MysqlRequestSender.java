@@ -1,5 +1,7 @@
 package io.locker.jdbc.mysql;
 
+import io.locker.internal.SqlProduct;
+import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.RequestRunner;
@@ -48,6 +50,15 @@ final class MysqlRequestSender {
         return send(use, statement, reader, false, deadline());
     }
 
+    /** Sends several statements on one connection. They must be safe to repeat. */
+    <T> T ask(RequestRunner.Request<T> statements) {
+        return run(Purpose.REQUEST, statements, false, deadline());
+    }
+
+    StoreSurvey survey(String prefix) {
+        return ask((connection, millis) -> StoreSurvey.of(connection, SqlProduct.MYSQL, prefix));
+    }
+
     /** Runs a statement that is safe to repeat, but gives up at the first lock timeout. */
     void tryOnce(MysqlStatement statement) {
         runner.run(
@@ -72,10 +83,14 @@ final class MysqlRequestSender {
     }
 
     private <T> List<T> send(Purpose use, MysqlStatement statement, Row<T> reader, boolean changes, long deadline) {
-        RequestRunner.Request<List<T>> request = new RequestRunner.Request<>() {
+        return run(use, (connection, millis) -> statement.run(connection, millis, reader), changes, deadline);
+    }
+
+    private <T> T run(Purpose use, RequestRunner.Request<T> statements, boolean changes, long deadline) {
+        RequestRunner.Request<T> request = new RequestRunner.Request<>() {
             @Override
-            public List<T> send(Connection connection, long millis) throws SQLException {
-                return statement.run(connection, millis, reader);
+            public T send(Connection connection, long millis) throws SQLException {
+                return statements.send(connection, millis);
             }
 
             @Override

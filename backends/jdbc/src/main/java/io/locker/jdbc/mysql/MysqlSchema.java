@@ -4,7 +4,10 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.NotSetUp;
+import io.locker.internal.SqlProduct;
 import io.locker.internal.UpgradableSchema;
+import io.locker.jdbc.choice.FirstTable;
+import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
@@ -142,6 +145,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
 
     /** Installs what is missing when a client opens, unless a restore is running. A dump usually omits procedures. */
     void prepare() {
+        sender.survey(prefix).require(StoreKind.NATIVE, policy);
         Set<String> present = presentObjects();
         boolean installed = hasVersion(present);
         if (!policy.installs()) {
@@ -202,7 +206,8 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
                     "Locker's tables or procedures are missing, and this user may not install them. prefix=" + prefix
                             + " missing=" + lacking,
                     Guarantee.PROGRESS,
-                    "Have an administrator run the script that locker schema --mysql prints, with its grants.");
+                    "Have an administrator run the script that locker schema --mysql prints, with its grants, or"
+                            + " select the portable store (store=portable), which needs no procedures.");
         }
     }
 
@@ -348,6 +353,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
 
     @Override
     public void install() {
+        sender.survey(prefix).require(StoreKind.NATIVE, policy);
         Set<String> present = presentObjects();
         install(present, hasVersion(present));
     }
@@ -427,12 +433,18 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     }
 
     private void execute(String sql) {
+        MysqlStatement statement = MysqlStatement.of(sql.replace("@database@", qualifier));
         try {
-            sender.ask(Purpose.REQUEST, MysqlStatement.of(sql.replace("@database@", qualifier)), row -> 0);
+            if (sql.startsWith("create table if not exists @database@" + prefix + "_" + TABLES.get(0))) {
+                createFirstTable(statement);
+            } else {
+                sender.ask(Purpose.REQUEST, statement, row -> 0);
+            }
         } catch (NotPermittedException e) {
             throw new NotPermittedException(
                     "Locker's tables or procedures are missing, and this user may not create them; have an"
-                            + " administrator run the script from locker schema --mysql or MysqlOptions.script()."
+                            + " administrator run the script from locker schema --mysql or MysqlOptions.script(), or"
+                            + " select the portable store (store=portable), which needs no procedures."
                             + " prefix=" + prefix + " detail=" + e.getCause(),
                     e);
         } catch (BackendUnavailableException e) {
@@ -440,6 +452,16 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
                 throw e;
             }
         }
+    }
+
+    private void createFirstTable(MysqlStatement statement) {
+        FirstTable first = new FirstTable(SqlProduct.MYSQL, prefix, StoreKind.NATIVE);
+        boolean unused = sender.ask((connection, millis) -> {
+            first.createOnMysql(
+                    connection, (int) Math.max(1, millis / 1_000), () -> statement.run(connection, millis, row -> 0));
+            return true;
+        });
+        sender.survey(prefix).require(StoreKind.NATIVE, policy);
     }
 
     private RuntimeException unsupported(String message) {

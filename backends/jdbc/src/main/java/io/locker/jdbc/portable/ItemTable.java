@@ -5,8 +5,12 @@ import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.SqlFailure;
 import io.locker.internal.SqlProduct;
+import io.locker.jdbc.choice.FirstTable;
+import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
+import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
 import io.locker.spi.VersionedStore;
 import java.sql.ResultSet;
@@ -23,27 +27,43 @@ import java.util.Set;
  *
  * @param inAttempt whether the caller is one of the runner's threads, which must not wait for another
  */
-record ItemTable(SqlRequests requests, SqlProduct product, String name, Duration timeout, boolean inAttempt)
+record ItemTable(SqlRequests requests, SqlProduct product, String prefix, Duration timeout, boolean inAttempt)
         implements SchemaRepair.Schema {
     static final int MAX_VALUE_BYTES = 1_000_000;
 
+    private static final String SUFFIX = "_item";
     private static final int VERSION_BYTES = 36;
     private static final Set<Integer> BINARY = Set.of(Types.BINARY, Types.VARBINARY, Types.LONGVARBINARY, Types.BLOB);
 
-    ItemTable(SqlRequests requests, SqlProduct product, String name, Duration timeout) {
-        this(requests, product, name, timeout, false);
+    ItemTable(SqlRequests requests, SqlProduct product, String prefix, Duration timeout) {
+        this(requests, product, prefix, timeout, false);
     }
 
     ItemTable withinAttempt() {
-        return new ItemTable(requests, product, name, timeout, true);
+        return new ItemTable(requests, product, prefix, timeout, true);
     }
 
     private <T> T ask(SqlRequests.Work<T> work) {
         return inAttempt ? requests.send(timeout, work) : requests.ask(timeout, work);
     }
 
-    static String definition(SqlProduct product, String name) {
-        return "create table " + name + " (item_key " + product.keyType(VersionedStore.MAX_KEY_LENGTH)
+    String name() {
+        return prefix + SUFFIX;
+    }
+
+    StoreSurvey survey() {
+        return ask((connection, seconds) -> StoreSurvey.of(connection, product, prefix));
+    }
+
+    /** Refuses a database that keeps the locks of this prefix in its native store. */
+    void requireOnlyStore() {
+        if (StoreSurvey.hasNativeStore(product)) {
+            survey().require(StoreKind.PORTABLE, Policy.INSTALL);
+        }
+    }
+
+    static String definition(SqlProduct product, String prefix) {
+        return "create table " + prefix + SUFFIX + " (item_key " + product.keyType(VersionedStore.MAX_KEY_LENGTH)
                 + " not null primary key, item_version " + product.keyType(VERSION_BYTES)
                 + " not null, item_value " + product.valueType(MAX_VALUE_BYTES) + " not null)"
                 + product.tableOptions();
@@ -55,7 +75,7 @@ record ItemTable(SqlRequests requests, SqlProduct product, String name, Duration
             return ask((connection, seconds) -> {
                 try (Statement statement = connection.createStatement();
                         ResultSet none = statement.executeQuery(
-                                "select item_key, item_version, item_value from " + name + " where 1 = 0")) {
+                                "select item_key, item_version, item_value from " + name() + " where 1 = 0")) {
                     requireBinary(none.getMetaData(), 1, VersionedStore.MAX_KEY_LENGTH);
                     requireBinary(none.getMetaData(), 2, VERSION_BYTES);
                     requireBinary(none.getMetaData(), 3, MAX_VALUE_BYTES);
@@ -77,7 +97,7 @@ record ItemTable(SqlRequests requests, SqlProduct product, String name, Duration
         if (tooShort || !BINARY.contains(columns.getColumnType(column))) {
             throw new SQLException(
                     "A column of Locker's table is not binary or too short; create the table again. column="
-                            + columns.getColumnName(column) + " sql=" + definition(product, name),
+                            + columns.getColumnName(column) + " sql=" + definition(product, prefix),
                     SqlFailure.UNUSABLE_STATE);
         }
     }
@@ -106,15 +126,19 @@ record ItemTable(SqlRequests requests, SqlProduct product, String name, Duration
         });
     }
 
-    /** Products report a lost race for the creation in many ways, so any failure is followed by another look. */
     @Override
     public void install() {
-        String sql = definition(product, name);
+        create();
+        requireOnlyStore();
+    }
+
+    /** Products report a lost race for the creation in many ways, so any failure is followed by another look. */
+    private void create() {
+        String sql = definition(product, prefix);
         try {
             boolean unused = ask((connection, seconds) -> {
-                try (Statement statement = connection.createStatement()) {
-                    return statement.execute(sql);
-                }
+                new FirstTable(product, prefix, StoreKind.PORTABLE).create(connection, seconds, sql);
+                return true;
             });
         } catch (LockException e) {
             if (exists()) {

@@ -3,6 +3,9 @@ package io.locker.jdbc.portable;
 import io.locker.internal.Dependencies;
 import io.locker.internal.PasswordSource;
 import io.locker.internal.SqlFailure;
+import io.locker.jdbc.choice.SqlTarget;
+import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.connection.BackgroundConnect;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.Connections;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class JdbcAddress implements ConnectionOpener {
     private static final String USER = "locker.user";
     private static final String PREFIX = "locker.prefix";
+    private static final String STORE = "locker.store";
     private static final String CONNECTIONS = "locker.connections";
 
     /** With these settings, H2's driver repeats a statement whose response was lost. */
@@ -37,6 +41,7 @@ final class JdbcAddress implements ConnectionOpener {
     private final String vendor;
     private final String url;
     private final JdbcOptions options;
+    private final boolean selectsPortable;
     private final Driver driver;
     private final Properties properties = new Properties();
     private final @Nullable PasswordSource password;
@@ -49,7 +54,7 @@ final class JdbcAddress implements ConnectionOpener {
     JdbcAddress(OpenRequest request, boolean mayCreate) {
         this.request = request;
         uri = request.uri();
-        uri.allowOnly(Set.of(USER, PREFIX, CONNECTIONS, PasswordSource.PARAMETER));
+        uri.allowOnly(Set.of(USER, PREFIX, STORE, CONNECTIONS, PasswordSource.PARAMETER));
         if (RESENDS.matcher(uri.rest()).find()) {
             throw new IllegalArgumentException("AUTO_RECONNECT and AUTO_SERVER let H2's driver repeat a write; remove"
                     + " them, and share the database through an H2 server. address=" + uri);
@@ -57,6 +62,7 @@ final class JdbcAddress implements ConnectionOpener {
         vendor = uri.rest().split(":", 2)[0].toLowerCase(Locale.ROOT);
         url = driverUrl("jdbc:" + uri.rest(), mayCreate);
         options = options(uri);
+        selectsPortable = StoreKind.selectsPortable(STORE, uri.parameters().get(STORE));
         password = PasswordSource.of(request);
         driver = findDriver();
         if (uri.parameters().containsKey(USER)) {
@@ -129,6 +135,30 @@ final class JdbcAddress implements ConnectionOpener {
 
     JdbcOptions options() {
         return options;
+    }
+
+    boolean selectsPortable() {
+        return selectsPortable;
+    }
+
+    /**
+     * Returns the database for a native store, which connects on its callers' threads and shows the driver's errors.
+     */
+    SqlTarget nativeTarget() {
+        if (url.matches("(?is).*[?&](schema|prefix|store)=.*")) {
+            throw new IllegalArgumentException(
+                    "The driver would ignore a parameter of Locker's; in a jdbc: address, write"
+                            + " locker.prefix and locker.store, after the driver's parameters. address=" + uri);
+        }
+        ConnectionOpener opener = deadline -> {
+            try {
+                return BackgroundConnect.before(
+                        deadline, () -> open(deadline), late -> Connections.closeQuietly(late.connection()));
+            } catch (SQLException e) {
+                throw new SqlErrors(uri.toString(), uri.rest()).redacted(e);
+            }
+        };
+        return new SqlTarget(opener, options.prefix(), options.connections(), request);
     }
 
     /** Returns the threads and connections of a new client. No I/O. */

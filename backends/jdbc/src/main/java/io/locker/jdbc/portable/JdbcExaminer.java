@@ -3,6 +3,8 @@ package io.locker.jdbc.portable;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.SqlFailure;
 import io.locker.internal.SqlProduct;
+import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
 import io.locker.jdbc.portable.Database.Commits;
@@ -24,16 +26,21 @@ import java.util.UUID;
 final class JdbcExaminer {
     private JdbcExaminer() {}
 
-    static void examine(OpenRequest request, Checkup checkup) {
-        JdbcAddress address = new JdbcAddress(request, false);
-        SqlRequests requests = address.newRequests();
+    /** Examines what {@link SqlStore#open} would open, and closes the connections. */
+    static void examine(SqlRequests requests, String prefix, boolean selected, OpenRequest request, Checkup checkup) {
         Duration timeout = request.requestTimeout();
         try {
             Database database = requests.connect(timeout);
+            ItemTable table = new ItemTable(requests, database.product(), prefix, timeout);
+            StoreSurvey survey = table.survey();
+            if (!selected) {
+                survey.yieldToNative();
+            }
+            if (!survey.examine(StoreKind.PORTABLE, checkup)) {
+                return;
+            }
             examineServer(database, checkup);
             examineDurability(database, checkup);
-            ItemTable table = new ItemTable(
-                    requests, database.product(), address.options().table(), timeout);
             if (table.exists()) {
                 SqlStore store = new SqlStore(table, database, Policy.NEVER_INSTALL, request.time());
                 VersionedBackend.examine(store, request, checkup);

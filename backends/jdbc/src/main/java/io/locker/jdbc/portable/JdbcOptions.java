@@ -12,7 +12,6 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
-import io.locker.versioned.VersionedBackend;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -27,8 +26,8 @@ import javax.sql.DataSource;
  * Locker locker = Locker.using(backend, LockerOptions.defaults());
  * }</pre>
  *
- * <p>PostgreSQL and MySQL have faster backends of their own. This one works there too, but its locks are separate from
- * theirs.
+ * <p>PostgreSQL and MySQL have faster backends of their own. This one works there too, unless the database has their
+ * tables under the same prefix.
  */
 public final class JdbcOptions {
     private static final JdbcOptions DEFAULTS = new JdbcOptions("locker", ConnectionSource.DEFAULT_CONNECTIONS);
@@ -101,10 +100,6 @@ public final class JdbcOptions {
         return connections;
     }
 
-    String table() {
-        return prefix + "_item";
-    }
-
     /**
      * Opens a backend, and creates its table if that is missing. With HikariCP, or a data source without a pool, it
      * opens connections of its own. From any other pool it reserves two connections until it is closed. It calls the
@@ -121,7 +116,8 @@ public final class JdbcOptions {
                 BackendUri.parse("jdbc:DataSource:"),
                 Objects.requireNonNull(requestTimeout, "requestTimeout"),
                 TimeSource.system());
-        return VersionedBackend.open(openStore(Objects.requireNonNull(dataSource, "dataSource"), request), request);
+        return openStore(Objects.requireNonNull(dataSource, "dataSource"), request)
+                .openBackend(Policy.INSTALL, request);
     }
 
     SqlStore openStore(DataSource dataSource, OpenRequest request) {
@@ -134,7 +130,7 @@ public final class JdbcOptions {
                     () -> strategy.choose(connections, false),
                     ConnectionSource::close);
             return SqlStore.open(
-                    new SqlRequests(source, errors, connections, request), table(), Policy.INSTALL, request);
+                    new SqlRequests(source, errors, connections, request), prefix, true, Policy.INSTALL, request);
         } catch (SQLException e) {
             throw errors.notConnected(e);
         }
@@ -153,7 +149,7 @@ public final class JdbcOptions {
         Objects.requireNonNull(database, "database");
         for (SqlProduct product : SqlProduct.values()) {
             if (product.id().equals(database)) {
-                return ItemTable.definition(product, table()) + ";\n";
+                return ItemTable.definition(product, prefix) + ";\n";
             }
         }
         throw new IllegalArgumentException("Locker has no script for this database. database=" + database + " known="

@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.internal.SqlFailure;
 import io.locker.internal.SqlProduct;
+import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.ServerClock;
+import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.versioned.AbstractVersionedStore;
 import io.locker.versioned.Attempt;
@@ -32,6 +35,7 @@ final class SqlStore extends AbstractVersionedStore {
 
     private final SqlRequests requests;
     private final Database database;
+    private final ItemTable items;
     private final String table;
     private final SchemaRepair repair;
     private final ServerClock clock;
@@ -40,21 +44,31 @@ final class SqlStore extends AbstractVersionedStore {
         super(table.requests().runner());
         requests = table.requests();
         this.database = database;
+        items = table;
         this.table = table.name();
         repair = new SchemaRepair(table.withinAttempt(), policy, Duration.ZERO);
         clock = new ServerClock(time, CLOCK_RESOLUTION);
     }
 
-    /** Connects, and creates the table if the policy allows it. After a failure, the connections are closed. */
-    static SqlStore open(SqlRequests requests, String name, Policy policy, OpenRequest request) {
+    /**
+     * Connects, and creates the table if the policy allows it. After a failure, the connections are closed.
+     *
+     * @param selected false if the user has left the kind of store to Locker
+     */
+    static SqlStore open(SqlRequests requests, String prefix, boolean selected, Policy policy, OpenRequest request) {
         Duration timeout = request.requestTimeout();
         SqlStore store = null;
         try {
             Database database = requests.connect(timeout);
-            ItemTable table = new ItemTable(requests, database.product(), name, timeout);
+            ItemTable table = new ItemTable(requests, database.product(), prefix, timeout);
+            StoreSurvey survey = table.survey();
+            if (!selected) {
+                survey.yieldToNative();
+            }
+            survey.require(StoreKind.PORTABLE, policy);
             if (!table.exists()) {
                 if (!policy.installs()) {
-                    throw VersionedBackend.notSetUp(requests.errors().server() + " table=" + name);
+                    throw VersionedBackend.notSetUp(requests.errors().server() + " table=" + table.name());
                 }
                 table.install();
             }
@@ -64,6 +78,23 @@ final class SqlStore extends AbstractVersionedStore {
             if (store == null) {
                 requests.close();
             }
+        }
+    }
+
+    /**
+     * Returns the backend, which owns this store. Native clients ignore the table until the backend has written to it.
+     */
+    StoreBackend openBackend(Policy policy, OpenRequest request) {
+        if (!policy.installs()) {
+            return VersionedBackend.openExisting(this, request);
+        }
+        StoreBackend backend = VersionedBackend.open(this, request);
+        try {
+            items.requireOnlyStore();
+            return backend;
+        } catch (RuntimeException e) {
+            backend.close();
+            throw e;
         }
     }
 

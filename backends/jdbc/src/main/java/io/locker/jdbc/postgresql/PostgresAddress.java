@@ -3,6 +3,7 @@ package io.locker.jdbc.postgresql;
 import io.locker.internal.Authority;
 import io.locker.internal.BooleanText;
 import io.locker.internal.PasswordSource;
+import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.spi.BackendUri;
 import java.net.URLEncoder;
@@ -42,8 +43,16 @@ record PostgresAddress(
     private static final String LOOK_AGAIN = "lookAgain";
     private static final String LISTEN = "listen";
     private static final String CONNECTIONS = "connections";
-    private static final Set<String> OURS =
-            Set.of(SCHEMA, LOOK_AGAIN, LISTEN, CONNECTIONS, PasswordSource.PARAMETER, "host", "port", "dbname");
+    private static final Set<String> OURS = Set.of(
+            SCHEMA,
+            LOOK_AGAIN,
+            LISTEN,
+            CONNECTIONS,
+            StoreKind.PARAMETER,
+            PasswordSource.PARAMETER,
+            "host",
+            "port",
+            "dbname");
 
     static final int DEFAULT_CONNECTIONS = ConnectionSource.DEFAULT_CONNECTIONS;
     private static final String HOST = "([A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(:[0-9]{1,5})?";

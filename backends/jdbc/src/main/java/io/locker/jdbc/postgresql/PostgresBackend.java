@@ -2,6 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockName;
 import io.locker.internal.UpgradableSchema;
+import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.spi.Capabilities;
@@ -85,6 +86,7 @@ final class PostgresBackend implements StoreBackend, UpgradableSchema {
         try {
             calls.findOutWhetherDirect();
             PostgresSchema schema = new PostgresSchema(options.schema(), calls);
+            schema.survey().require(StoreKind.NATIVE, policy);
             PostgresBackend backend;
             if (!policy.installs()) {
                 schema.requireExisting();

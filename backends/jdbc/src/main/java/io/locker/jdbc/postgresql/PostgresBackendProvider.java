@@ -2,7 +2,9 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.PasswordSource;
+import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.jdbc.portable.PortableStores;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;
@@ -13,8 +15,8 @@ import java.util.Set;
  *
  * <p>{@code postgresql://user:password@host1:5432,host2/database?schema=locker} names the servers and the database;
  * Locker uses the primary. Locker's own parameters are {@code schema} (by default {@code locker}), {@code lookAgain},
- * {@code listen} and {@code connections}; all others are passed to the driver, pgjdbc. A program that has a
- * {@link javax.sql.DataSource} uses {@link PostgresOptions} instead.
+ * {@code listen}, {@code store} and {@code connections}; all others are passed to the driver, pgjdbc. A program that
+ * has a {@link javax.sql.DataSource} uses {@link PostgresOptions} instead.
  */
 public final class PostgresBackendProvider implements BackendProvider {
     private static final Set<String> SCHEMES = Set.of("postgresql", "postgres");
@@ -50,12 +52,14 @@ public final class PostgresBackendProvider implements BackendProvider {
     private static Backend open(OpenRequest request, Policy policy) {
         try {
             PostgresAddress address = PostgresAddress.of(request.uri(), PasswordSource.of(request));
-            Backend backend = PostgresBackend.open(
-                    PostgresConnector.pool(address),
-                    address.options(),
-                    address.shown(),
-                    request.requestTimeout(),
-                    policy);
+            Backend backend = StoreKind.selectsPortable(request.uri())
+                    ? PortableStores.open(PostgresConnector.target(address, request), policy)
+                    : PostgresBackend.open(
+                            PostgresConnector.pool(address),
+                            address.options(),
+                            address.shown(),
+                            request.requestTimeout(),
+                            policy);
             PostgresConnector.servers(address, request.requestTimeout()).warnInBackground();
             return backend;
         } catch (NoClassDefFoundError e) {

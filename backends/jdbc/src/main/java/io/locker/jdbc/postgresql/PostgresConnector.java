@@ -3,10 +3,12 @@ package io.locker.jdbc.postgresql;
 import io.locker.internal.HostRotation;
 import io.locker.internal.HostRotation.Failure;
 import io.locker.internal.SeparateServers;
+import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.LoginHints;
+import io.locker.spi.BackendProvider.OpenRequest;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -39,6 +41,14 @@ final class PostgresConnector implements ConnectionOpener {
                 new PostgresConnector(address, new Driver()),
                 new PostgresDialect(address.options().schema()),
                 address.connections());
+    }
+
+    static SqlTarget target(PostgresAddress address, OpenRequest request) {
+        return new SqlTarget(
+                new PostgresConnector(address, new Driver()),
+                address.options().schema(),
+                address.connections(),
+                request);
     }
 
     @Override

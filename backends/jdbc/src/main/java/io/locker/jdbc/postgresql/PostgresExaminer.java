@@ -4,8 +4,11 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
+import io.locker.jdbc.choice.SqlTarget;
+import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource.BorrowedConnection;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
+import io.locker.jdbc.portable.PortableStores;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -92,12 +95,25 @@ final class PostgresExaminer {
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
                     .examine(servers, PostgresExaminer::requestTls);
         }
+        SqlTarget target = PostgresConnector.target(address, request);
+        if (StoreKind.selectsPortable(request.uri())) {
+            PortableStores.examine(target, checkup);
+        } else {
+            examine(target, address.options(), checkup);
+        }
+        PostgresConnector.servers(address, request.requestTimeout()).examine(checkup);
+    }
+
+    static void examine(SqlTarget target, PostgresOptions options, Checkup checkup) {
         PostgresRequestSender calls = new PostgresRequestSender(
-                PostgresConnector.pool(address), new PostgresErrors(address.shown()), request.requestTimeout());
+                PostgresStores.pool(target),
+                new PostgresErrors(target.shown()),
+                target.request().requestTimeout());
         try {
             calls.findOutWhetherDirect();
-            new PostgresExaminer(calls, address.options(), checkup).examine();
-            PostgresConnector.servers(address, request.requestTimeout()).examine(checkup);
+            if (new PostgresSchema(options.schema(), calls).survey().examine(StoreKind.NATIVE, checkup)) {
+                new PostgresExaminer(calls, options, checkup).examineServer();
+            }
         } finally {
             calls.close();
         }
@@ -117,7 +133,7 @@ final class PostgresExaminer {
         }
     }
 
-    private void examine() {
+    private void examineServer() {
         boolean isReadOnly = setting("transaction_read_only").equals("on");
         if (isReadOnly) {
             checkup.finding(

@@ -3,10 +3,15 @@ package io.locker.jdbc.postgresql;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.NotSetUp;
+import io.locker.internal.SqlProduct;
 import io.locker.internal.UpgradableSchema;
+import io.locker.jdbc.choice.FirstTable;
+import io.locker.jdbc.choice.StoreKind;
+import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
+import io.locker.jdbc.connection.SchemaRepair.Policy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -136,9 +141,11 @@ final class PostgresSchema implements UpgradableSchema {
                 schema, "begin;\n\ncreate schema if not exists @schema@;\n\n" + definitions() + GRANTS + "\ncommit;\n");
     }
 
-    /** Returns the same script as one statement, which does nothing if another client has already run it. */
+    /** Returns the same script as one statement, which does nothing if another client has created either store. */
     private static String once(String schema) {
-        return in(schema, "do $locker$ begin\n" + installation() + "end $locker$");
+        return in(
+                schema,
+                new FirstTable(SqlProduct.POSTGRESQL, schema, StoreKind.NATIVE).postgresStatement(installation()));
     }
 
     private static String installation() {
@@ -219,6 +226,10 @@ final class PostgresSchema implements UpgradableSchema {
         return !found.restoring;
     }
 
+    StoreSurvey survey() {
+        return calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.survey(schema));
+    }
+
     /** Refuses a schema without tables, and changes nothing. */
     void requireExisting() {
         if (!find().tables) {
@@ -257,6 +268,7 @@ final class PostgresSchema implements UpgradableSchema {
     private void prepare(ExistingSchema found) {
         if (!found.tables) {
             make();
+            survey().require(StoreKind.NATIVE, Policy.INSTALL);
         }
         if (found.empty && !schema.startsWith("locker")) {
             LOG.log(
@@ -341,7 +353,9 @@ final class PostgresSchema implements UpgradableSchema {
     /** Creates the schema. This is safe to repeat, so an unknown outcome is reported as an ordinary failure. */
     private void make() {
         try {
-            calls.ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.all(row -> true, once(schema)));
+            calls.ask(
+                    Purpose.REQUEST,
+                    (sql, lockTimeoutMillis) -> sql.readCommitted().all(row -> true, once(schema)));
         } catch (NotPermittedException e) {
             throw new NotPermittedException(
                     "Locker's tables are missing, and this user may not create them; have an administrator run the"

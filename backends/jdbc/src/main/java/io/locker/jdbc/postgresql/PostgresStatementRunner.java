@@ -1,5 +1,7 @@
 package io.locker.jdbc.postgresql;
 
+import io.locker.internal.SqlProduct;
+import io.locker.jdbc.choice.StoreSurvey;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -48,6 +50,15 @@ final class PostgresStatementRunner {
     /** Returns a runner whose statements are planned each time, for the present size of the tables. */
     PostgresStatementRunner unprepared() {
         return new PostgresStatementRunner(connection, new ConnectionTraits(true, waitMode.otherIsolation));
+    }
+
+    /** Returns a runner whose statements see all earlier commits, whatever the connection's isolation level is. */
+    PostgresStatementRunner readCommitted() {
+        return new PostgresStatementRunner(connection, new ConnectionTraits(waitMode.pooled, true));
+    }
+
+    StoreSurvey survey(String schema) throws SQLException {
+        return StoreSurvey.of(connection, SqlProduct.POSTGRESQL, schema);
     }
 
     /** Returns all rows. */

@@ -99,7 +99,8 @@ record TestDatabase(String url, String prefix) implements VersionedStoreSubject 
     @Override
     public VersionedStore connect(TimeSource time) {
         BackendUri uri = new BackendUri("jdbc", url.substring("jdbc:".length()), Map.of("locker.prefix", prefix));
-        return JdbcBackendProvider.openStore(new OpenRequest(uri, Await.SOON, time), Policy.INSTALL);
+        OpenRequest request = new OpenRequest(uri, Await.SOON, time);
+        return SqlStore.open(new JdbcAddress(request, true).newRequests(), prefix, true, Policy.INSTALL, request);
     }
 
     /** Returns a subject that other processes can reach if the database is an H2 server. */

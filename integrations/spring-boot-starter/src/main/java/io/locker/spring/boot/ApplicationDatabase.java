@@ -2,6 +2,9 @@ package io.locker.spring.boot;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.SqlProduct;
+import io.locker.jdbc.choice.OtherStore;
+import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ProductName;
 import io.locker.jdbc.mysql.MysqlOptions;
 import io.locker.jdbc.portable.JdbcOptions;
@@ -31,13 +34,6 @@ final class ApplicationDatabase {
     private static final boolean HAS_SPRING_JDBC = ClassUtils.isPresent(
             "org.springframework.jdbc.datasource.DelegatingDataSource", ApplicationDatabase.class.getClassLoader());
 
-    /** The backends for a data source. */
-    private enum Kind {
-        POSTGRESQL,
-        MYSQL,
-        PORTABLE
-    }
-
     private ApplicationDatabase() {}
 
     /** Returns whether a database that cannot be reached must be PostgreSQL, because no other server has a driver. */
@@ -52,7 +48,9 @@ final class ApplicationDatabase {
 
     static Supplier<StoreBackend> opener(
             ConfigurableListableBeanFactory beans, LockerProperties properties, Duration requestTimeout) {
-        Map<String, String> given = properties.backendOptions("connections", "listen", "lookAgain");
+        Map<String, String> given =
+                properties.backendOptions("connections", "listen", "lookAgain", StoreKind.PARAMETER);
+        boolean selectsPortable = StoreKind.selectsPortable("locker.options.store", given.remove(StoreKind.PARAMETER));
         String connections = given.remove("connections");
         if (connections != null && !connections.matches("[1-9][0-9]?|100")) {
             throw new IllegalStateException(
@@ -67,13 +65,16 @@ final class ApplicationDatabase {
                 HAS_SPRING_JDBC ? ContextFreeDataSource.ifRouting(pool.getBeanInstance()) : pool.getBeanInstance();
         int limit = connections == null ? MysqlOptions.defaults().connections() : Integer.parseInt(connections);
         // An unreachable database is asked again when the backend opens.
-        Optional<Kind> known =
-                kindIfReachable(source).or(() -> Optional.of(Kind.POSTGRESQL).filter(only -> hasOnlyPostgresDriver()));
-        return () -> switch (known.orElseGet(() -> kindOf(source))) {
+        Optional<SqlProduct> known = productIfReachable(source)
+                .or(() -> Optional.of(SqlProduct.POSTGRESQL).filter(only -> hasOnlyPostgresDriver()));
+        Supplier<StoreBackend> portable =
+                () -> portableOptions(given, namespace, limit).open(source, requestTimeout);
+        Supplier<StoreBackend> byProduct = () -> switch (known.orElseGet(() -> ProductName.of(source))) {
             case POSTGRESQL -> options.withSchema(namespace).open(source, requestTimeout, limit);
             case MYSQL -> mysqlOptions(options.withSchema(namespace), limit).open(source, requestTimeout);
-            case PORTABLE -> portableOptions(given, namespace, limit).open(source, requestTimeout);
+            default -> portable.get();
         };
+        return selectsPortable ? portable : () -> OtherStore.follow(byProduct, product -> portable.get());
     }
 
     private static NamedBeanHolder<DataSource> choose(ConfigurableListableBeanFactory beans, @Nullable String name) {
@@ -106,7 +107,8 @@ final class ApplicationDatabase {
     private static JdbcOptions portableOptions(Map<String, String> given, String prefix, int connections) {
         if (!given.isEmpty()) {
             throw new IllegalStateException(
-                    "On this database, locker.options accepts only connections. found=" + given.keySet());
+                    "With the portable store, locker.options accepts only connections and store. found="
+                            + given.keySet());
         }
         return JdbcOptions.defaults().withPrefix(prefix).withConnections(connections);
     }
@@ -121,26 +123,18 @@ final class ApplicationDatabase {
                 case "lookAgain" -> options.withLookAgain(DurationStyle.detectAndParse(option.getValue()));
                 default ->
                     throw new IllegalStateException(
-                            "With a data source, locker.options accepts connections, listen and look-again;"
+                            "With a data source, locker.options accepts connections, store, listen and look-again;"
                                     + " configure the driver under spring.datasource. found=" + option.getKey());
             };
         }
         return options;
     }
 
-    private static Optional<Kind> kindIfReachable(DataSource source) {
+    private static Optional<SqlProduct> productIfReachable(DataSource source) {
         try {
-            return Optional.of(kindOf(source));
+            return Optional.of(ProductName.of(source));
         } catch (BackendUnavailableException | NotPermittedException unreachable) {
             return Optional.empty();
         }
-    }
-
-    private static Kind kindOf(DataSource source) {
-        return switch (ProductName.of(source)) {
-            case "PostgreSQL" -> Kind.POSTGRESQL;
-            case "MySQL", "MariaDB" -> Kind.MYSQL;
-            default -> Kind.PORTABLE;
-        };
     }
 }

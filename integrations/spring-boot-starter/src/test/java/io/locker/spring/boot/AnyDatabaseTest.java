@@ -10,6 +10,7 @@ import io.locker.api.Hold;
 import io.locker.spring.Locked;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.H2LaunchConfig;
+import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestDataSources;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -27,7 +28,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** {@code locker.use=data-source} on a database without a backend of its own. */
+/** {@code locker.use=data-source} with the portable store. */
 @Tag("ci")
 class AnyDatabaseTest {
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
@@ -139,5 +140,27 @@ class AnyDatabaseTest {
     void anOptionOfAnotherDatabaseIsRefused() {
         onPool().withPropertyValues("locker.options.listen=false")
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("found=[listen]"));
+    }
+
+    @Test
+    void anInstanceFollowsOneThatSelectedThePortableStore() {
+        String server = TestServers.shared(PostgresLaunchConfig.PLAIN).url();
+        DataSource postgres = new DriverManagerDataSource("jdbc:" + server.replace("postgres@", ""), "postgres", "");
+        String prefix = "portable_" + ProcessHandle.current().pid();
+        ApplicationContextRunner instance = runner.withPropertyValues("locker.namespace=" + prefix)
+                .withBean(Jobs.class)
+                .withBean(DataSource.class, () -> postgres);
+
+        instance.withPropertyValues("locker.options.store=portable")
+                .run(one -> instance.run(other -> {
+                    var lock = other.getBean(Locker.class).lock("job");
+
+                    one.getBean(Jobs.class)
+                            .run(() -> assertThat(lock.tryAcquire()).isEmpty());
+                }));
+
+        assertThat(new JdbcTemplate(postgres).queryForList("select 1 from " + prefix + "_item"))
+                .isNotEmpty();
+        new JdbcTemplate(postgres).execute("drop table " + prefix + "_item");
     }
 }

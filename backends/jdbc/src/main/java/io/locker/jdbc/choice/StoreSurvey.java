@@ -1,0 +1,188 @@
+package io.locker.jdbc.choice;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.internal.SqlFailure;
+import io.locker.internal.SqlProduct;
+import io.locker.internal.SqlProduct.Lookalike;
+import io.locker.jdbc.choice.StoreCatalog.Table;
+import io.locker.jdbc.connection.Connections;
+import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Guarantee;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The stores that a database has under one prefix. This class alone decides which kind a client uses:
+ *
+ * <ol>
+ *   <li>A store that exists stays in use, and no client opens the other kind. Sessions and locks do not matter, because
+ *       an idle client has none, and a store's tokens and values outlast them.
+ *   <li>A database without a store gets the native one, if Locker has one for the product.
+ * </ol>
+ *
+ * <p>An empty portable table beside a native store does not count, because each portable client leaves a row when it
+ * opens. Instances are immutable.
+ */
+public final class StoreSurvey {
+    private static final System.Logger LOG = System.getLogger(StoreSurvey.class.getName());
+
+    private static final String SELECT_PORTABLE =
+            "Select the portable store, with store=portable in a postgresql: or mysql: address, locker.store=portable"
+                    + " in a jdbc: address or in Quarkus, locker.options.store=portable in Spring Boot, or"
+                    + " JdbcOptions.";
+
+    /** Why a client must not open a store. */
+    private enum Objection {
+        BOTH_EXIST(
+                "The database has a native and a portable store under this prefix, whose locks do not exclude each"
+                        + " other.",
+                "Stop the clients of one store, drop its tables, and let them use the other."),
+        NATIVE_EXISTS(
+                "The database keeps the locks of this prefix in the native store, which the portable store would not"
+                        + " exclude.",
+                "Do not select the portable store, or give it another prefix."),
+        PORTABLE_EXISTS(
+                "The database keeps the locks of this prefix in the portable store, which the native store would not"
+                        + " exclude.",
+                SELECT_PORTABLE + " If no client uses its table, drop it instead."),
+        LOOKALIKE("This product lacks functions that Locker's native store needs.", SELECT_PORTABLE);
+
+        private final String problem;
+        private final String fix;
+
+        Objection(String problem, String fix) {
+            this.problem = problem;
+            this.fix = fix;
+        }
+    }
+
+    private final StoreCatalog catalog;
+    private final @Nullable Lookalike lookalike;
+    private final List<Table> tables;
+
+    private StoreSurvey(StoreCatalog catalog, @Nullable Lookalike lookalike, List<Table> tables) {
+        this.catalog = catalog;
+        this.lookalike = lookalike;
+        this.tables = tables;
+    }
+
+    /** Reads the catalog on a connection in autocommit mode. Sends nothing to a product without a native store. */
+    public static StoreSurvey of(Connection connection, SqlProduct product, String prefix) throws SQLException {
+        StoreCatalog catalog = StoreCatalog.of(product, prefix);
+        if (!hasNativeStore(product)) {
+            return new StoreSurvey(catalog, null, List.of());
+        }
+        // CockroachDB names itself only in this function.
+        String version = product == SqlProduct.POSTGRESQL
+                ? Connections.queryText(connection, "select version()")
+                : connection.getMetaData().getDatabaseProductVersion();
+        List<Table> found = catalog.read(connection);
+        boolean hasNative = found.stream().anyMatch(table -> table.kind() == StoreKind.NATIVE);
+        List<Table> inUse = new ArrayList<>();
+        for (Table table : found) {
+            if (!hasNative || table.kind() == StoreKind.NATIVE || mayHaveRows(connection, table)) {
+                inUse.add(table);
+            }
+        }
+        return new StoreSurvey(catalog, Lookalike.of(version).orElse(null), inUse);
+    }
+
+    public static boolean hasNativeStore(SqlProduct product) {
+        return product == SqlProduct.POSTGRESQL || product == SqlProduct.MYSQL;
+    }
+
+    private static boolean mayHaveRows(Connection connection, Table table) throws SQLException {
+        try {
+            return !Connections.queryText(connection, "select 1 from " + table.name() + " limit 1")
+                    .isEmpty();
+        } catch (SQLException e) {
+            return switch (SqlFailure.of(e)) {
+                case DENIED -> true;
+                case NO_TABLE -> false;
+                default -> throw e;
+            };
+        }
+    }
+
+    private boolean has(StoreKind kind) {
+        return tables.stream().anyMatch(table -> table.kind() == kind);
+    }
+
+    /** A portable table outside the search path is not chosen, because this client would create a second one. */
+    private StoreKind choice() {
+        if (!hasNativeStore(catalog.product()) || !catalog.qualifier().isEmpty()) {
+            return StoreKind.PORTABLE;
+        }
+        boolean portable = tables.isEmpty()
+                ? lookalike != null
+                : !has(StoreKind.NATIVE) && tables.stream().anyMatch(Table::onPath);
+        return portable ? StoreKind.PORTABLE : StoreKind.NATIVE;
+    }
+
+    private Optional<Objection> objectionTo(StoreKind kind) {
+        if (has(StoreKind.NATIVE) && has(StoreKind.PORTABLE)) {
+            return Optional.of(Objection.BOTH_EXIST);
+        }
+        if (has(kind)) {
+            return Optional.empty();
+        }
+        if (!tables.isEmpty()) {
+            return Optional.of(kind == StoreKind.NATIVE ? Objection.PORTABLE_EXISTS : Objection.NATIVE_EXISTS);
+        }
+        return kind == StoreKind.NATIVE && lookalike != null ? Optional.of(Objection.LOOKALIKE) : Optional.empty();
+    }
+
+    /** Ends the opening of a portable store that nobody has selected, if the choice is the native one. */
+    public void yieldToNative() {
+        if (choice() == StoreKind.NATIVE) {
+            throw BackendUnavailableException.lasting(
+                    "This database gets the native store." + fields(), new OtherStore(catalog.product()));
+        }
+    }
+
+    /**
+     * Refuses a kind of store that would be a second set of locks, or cannot work. A client that only inspects locks
+     * may open either of two existing stores, so that an operator can find out which to keep.
+     *
+     * @throws BackendUnavailableException with the cause {@link OtherStore} if the native store is refused in favour of
+     *     the portable one
+     */
+    public void require(StoreKind kind, Policy policy) {
+        objectionTo(kind).ifPresent(objection -> {
+            String message = objection.problem + fields() + " hint=" + objection.fix;
+            if (objection != Objection.BOTH_EXIST || policy.installs()) {
+                boolean yields = kind == StoreKind.NATIVE && choice() == StoreKind.PORTABLE;
+                throw BackendUnavailableException.lasting(message, yields ? new OtherStore(catalog.product()) : null);
+            }
+            LOG.log(Level.WARNING, message);
+        });
+    }
+
+    /**
+     * Reports to {@code locker doctor} what {@link #require} would refuse, and returns whether the store can be
+     * examined further.
+     */
+    public boolean examine(StoreKind kind, Checkup checkup) {
+        Optional<Objection> found = objectionTo(kind);
+        found.ifPresent(objection -> checkup.finding(
+                objection == Objection.LOOKALIKE ? Check.VERSION : Check.EXCLUSION,
+                objection.problem + fields(),
+                objection == Objection.LOOKALIKE ? Guarantee.PROGRESS : Guarantee.LINEARIZABLE,
+                objection.fix));
+        return found.isEmpty() || has(kind);
+    }
+
+    private String fields() {
+        return " prefix=" + catalog.name() + (lookalike == null ? "" : " product=" + lookalike)
+                + (tables.isEmpty()
+                        ? ""
+                        : " found=" + tables.stream().map(Table::name).toList());
+    }
+}

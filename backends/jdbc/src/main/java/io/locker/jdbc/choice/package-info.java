@@ -1,0 +1,8 @@
+/**
+ * Gives a database one set of locks for each prefix, although PostgreSQL and MySQL can hold two kinds of store. Not
+ * public API.
+ */
+@NullMarked
+package io.locker.jdbc.choice;
+
+import org.jspecify.annotations.NullMarked;

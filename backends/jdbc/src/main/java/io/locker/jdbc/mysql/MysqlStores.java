@@ -1,0 +1,42 @@
+package io.locker.jdbc.mysql;
+
+import io.locker.jdbc.choice.SqlTarget;
+import io.locker.jdbc.connection.ConnectionPool;
+import io.locker.jdbc.connection.SchemaRepair.Policy;
+import io.locker.spi.Checkup;
+import io.locker.spi.StoreBackend;
+
+/** Opens the native store for an address of another scheme. Not public API. */
+public final class MysqlStores {
+    private MysqlStores() {}
+
+    /**
+     * Opens a backend.
+     *
+     * @param target the database
+     * @param policy what to do about missing tables
+     * @return a backend, to be closed by the caller
+     */
+    public static StoreBackend open(SqlTarget target, Policy policy) {
+        return MysqlBackend.open(
+                pool(target), options(target), target.shown(), target.request().requestTimeout(), policy);
+    }
+
+    /**
+     * Runs the checks of {@code locker doctor}.
+     *
+     * @param target the database
+     * @param checkup the receiver of the results
+     */
+    public static void examine(SqlTarget target, Checkup checkup) {
+        MysqlExaminer.examine(target, checkup);
+    }
+
+    static ConnectionPool pool(SqlTarget target) {
+        return new ConnectionPool(target.opener(), new MysqlDialect(), target.connections());
+    }
+
+    private static MysqlOptions options(SqlTarget target) {
+        return MysqlOptions.defaults().withPrefix(target.prefix()).withConnections(target.connections());
+    }
+}
