@@ -1,9 +1,6 @@
 package io.locker.redis;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.locker.internal.ResourceText;
 import java.util.List;
 
 /**
@@ -58,13 +55,6 @@ final class RedisLuaScript {
     }
 
     private static String resource(String name) {
-        try (InputStream script = RedisLuaScript.class.getResourceAsStream(name)) {
-            if (script == null) {
-                throw new IllegalStateException("A script is missing from the class path. script=" + name);
-            }
-            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.read(name, RedisLuaScript.class.getResourceAsStream(name));
     }
 }

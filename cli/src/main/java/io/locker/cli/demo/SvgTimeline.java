@@ -3,10 +3,7 @@ package io.locker.cli.demo;
 import io.locker.cli.demo.DemoEvent.Kind;
 import io.locker.cli.demo.SvgWriter.Anchor;
 import io.locker.cli.demo.SvgWriter.Point;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.locker.internal.ResourceText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -66,14 +63,8 @@ final class SvgTimeline {
 
     /** Colours and signs. */
     private static String style() {
-        try (InputStream file = SvgTimeline.class.getResourceAsStream("timeline.svg")) {
-            if (file == null) {
-                throw new IllegalStateException("The SVG template is missing from the jar.");
-            }
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.read("timeline.svg", SvgTimeline.class.getResourceAsStream("timeline.svg"))
+                .strip();
     }
 
     /** One act of the picture. */

@@ -78,7 +78,7 @@ public final class PostgresTrigger {
     private static String template() {
         try (InputStream in = Objects.requireNonNull(
                 PostgresTrigger.class.getResourceAsStream("postgres-trigger.sql"), "postgres-trigger.sql")) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

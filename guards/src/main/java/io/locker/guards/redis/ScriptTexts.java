@@ -22,7 +22,7 @@ final class ScriptTexts {
 
     private static String read(String name) {
         try (InputStream in = Objects.requireNonNull(ScriptTexts.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,9 +1,6 @@
 package io.locker.jdbc.file;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import io.locker.internal.ResourceText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -118,13 +115,6 @@ final class FileSchema {
     }
 
     private static String script() {
-        try (InputStream script = FileSchema.class.getResourceAsStream("schema.sql")) {
-            if (script == null) {
-                throw new IllegalStateException("The resource schema.sql is missing from the class path.");
-            }
-            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.read("schema.sql", FileSchema.class.getResourceAsStream("schema.sql"));
     }
 }

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.NotSetUp;
+import io.locker.internal.ResourceText;
 import io.locker.internal.SqlProduct;
 import io.locker.internal.UpgradableSchema;
 import io.locker.jdbc.choice.FirstTable;
@@ -16,17 +17,12 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.TimeSource;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -131,16 +127,12 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     }
 
     private static String definitions(String resource, String prefix) {
-        try (InputStream script = Objects.requireNonNull(MysqlSchema.class.getResourceAsStream(resource))) {
-            return BatchKeyLists.expand(new String(script.readAllBytes(), StandardCharsets.UTF_8))
-                    .replaceAll("@begin ([a-z ]+)@", BEGIN)
-                    .replace("@commit@", COMMIT)
-                    .replace("@now@", NOW)
-                    .replace("@quiet@", Long.toString(SchemaRepair.QUIET_PERIOD.toSeconds()))
-                    .replace("@prefix@", prefix);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return BatchKeyLists.expand(ResourceText.read(resource, MysqlSchema.class.getResourceAsStream(resource)))
+                .replaceAll("@begin ([a-z ]+)@", BEGIN)
+                .replace("@commit@", COMMIT)
+                .replace("@now@", NOW)
+                .replace("@quiet@", Long.toString(SchemaRepair.QUIET_PERIOD.toSeconds()))
+                .replace("@prefix@", prefix);
     }
 
     /** Installs what is missing when a client opens, unless a restore is running. A dump usually omits procedures. */
@@ -396,10 +388,20 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
     }
 
     private List<String> statements(String resource) {
-        return List.of(definitions(resource, prefix)
-                .replaceAll("(?m)^--.*\n", "")
-                .strip()
-                .split("\\$\\$\\s*", 0));
+        return split(definitions(resource, prefix));
+    }
+
+    /** Returns the statements of a script, and refuses one that the installation would not run. */
+    static List<String> split(String script) {
+        List<String> statements =
+                List.of(script.replaceAll("(?m)^--.*\n", "").strip().split("\\$\\$\\s*", 0));
+        for (String sql : statements) {
+            if (!CREATED.matcher(sql).lookingAt() && !sql.startsWith("insert")) {
+                throw new IllegalStateException(
+                        "Locker's script for MySQL has an unknown statement; rebuild the jar. statement=" + sql);
+            }
+        }
+        return statements;
     }
 
     /** Returns the statements that create the objects that are not present. */

@@ -3,6 +3,7 @@ package io.locker.jdbc.postgresql;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.NotSetUp;
+import io.locker.internal.ResourceText;
 import io.locker.internal.SqlProduct;
 import io.locker.internal.UpgradableSchema;
 import io.locker.jdbc.choice.FirstTable;
@@ -12,11 +13,7 @@ import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair;
 import io.locker.jdbc.connection.SchemaRepair.Catalog;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
-import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
@@ -203,14 +200,7 @@ final class PostgresSchema implements UpgradableSchema {
     }
 
     private static String resource(String name) {
-        try (InputStream script = PostgresSchema.class.getResourceAsStream(name)) {
-            if (script == null) {
-                throw new IllegalStateException("A script is missing from the class path. script=" + name);
-            }
-            return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ResourceText.read(name, PostgresSchema.class.getResourceAsStream(name));
     }
 
     /**
