@@ -775,11 +775,6 @@
               <configurationParameters>
                 junit.jupiter.execution.timeout.default = ${test.methodTimeout}
                 junit.jupiter.execution.parallel.config.dynamic.factor = ${test.threadsPerCore}
-                junit.jupiter.extensions.autodetection.enabled = true
-                junit.jupiter.extensions.autodetection.include = io.locker.*
-                junit.jupiter.execution.parallel.enabled = true
-                junit.jupiter.execution.parallel.mode.classes.default = concurrent
-                junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
               </configurationParameters>
             </properties>
           </configuration>
