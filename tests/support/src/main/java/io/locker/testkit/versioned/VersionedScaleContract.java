@@ -22,6 +22,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -51,9 +54,7 @@ public abstract class VersionedScaleContract {
                 MeteredStore store = connect(subject);
                 Locker reader = open(store)) {
             // Copies of one record take a request each, where holds would take five, and their polls.
-            String value = recordWithAValue(subject);
-            names.parallelStream()
-                    .forEach(name -> store.put(new VersionedStore.Put(keyOf(name), null, value, Set.of()), TIMEOUT));
+            fill(store, names, recordWithAValue(subject));
             store.drain();
 
             List<String> listed = new ArrayList<>();
@@ -63,6 +64,20 @@ public abstract class VersionedScaleContract {
             assertThat(listed).isEqualTo(names);
             assertThat(traffic.locks()).isEqualTo(LOCKS);
             assertThat(traffic.requests()).isLessThanOrEqualTo(LOCKS / 100);
+        }
+    }
+
+    /** Concurrent writes share the server's flushes. */
+    private static void fill(VersionedStore store, List<String> names, String value) {
+        ExecutorService threads = Executors.newFixedThreadPool(16);
+        try {
+            names.stream()
+                    .map(name -> new VersionedStore.Put(keyOf(name), null, value, Set.of()))
+                    .map(put -> CompletableFuture.runAsync(() -> store.put(put, TIMEOUT), threads))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        } finally {
+            threads.shutdownNow();
         }
     }
 
