@@ -50,10 +50,13 @@ final class FreeLocks {
     void observe(String key, KnownLock known, @Nullable String replaced) {
         String version = known.version();
         long revision = known.value().revision();
+        // A key that was deleted and created again has the revision 0 until it gets a document.
+        boolean wroteNewKey = revision == 0 && replaced != null;
         mutex.lock();
         try {
             Pending old = pending.get(key);
-            if (version == null || (old != null && (old.version.equals(version) || old.revision > revision))) {
+            if (version == null
+                    || (old != null && (old.version.equals(version) || (old.revision > revision && !wroteNewKey)))) {
                 return;
             }
             if (known.value().isFree()) {

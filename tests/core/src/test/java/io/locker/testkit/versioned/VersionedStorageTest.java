@@ -17,6 +17,7 @@ import io.locker.api.Release;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
+import io.locker.spi.Swap;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Item;
@@ -58,6 +59,27 @@ final class VersionedStorageTest {
         assertThat(value(KEY)).matches("locker 1 \\w+ " + revision + " \\d+\ndocument 3\nnew\nid1 0\n\nid2 5\nclaim");
         assertThat(value("sabc")).matches("locker 1 \\w+ 30000 \\d{16}");
         assertThat(value("f")).matches("locker 1 \\w+ 0 0");
+    }
+
+    @Test
+    void closingDeletesAFreeKeyThatWasDeletedAndCreatedAgain() {
+        try (StoreBackend backend = scene.open()) {
+            write(backend, NAME, "held");
+            write(backend, NAME, null);
+            try (StoreBackend other = scene.open()) {
+                assertThat(other.read(NAME).document()).isNull();
+            }
+            assertThat(scene.server.items()).doesNotContainKey(KEY);
+
+            String request = backend.post(NAME, List.of("request"), Set.of())
+                    .inbox()
+                    .get(0)
+                    .id();
+            Swap takeBack = new Swap(NAME, 0, null, new Swap.Taken(List.of(request), true), Set.of());
+            assertThat(backend.compareAndSet(takeBack).applied()).isTrue();
+        }
+
+        assertThat(scene.server.items()).doesNotContainKey(KEY);
     }
 
     @ParameterizedTest
