@@ -1,6 +1,5 @@
 package io.locker.redis;
 
-import io.locker.testkit.Await;
 import io.locker.testkit.outage.BlockedWrites;
 import io.locker.testkit.outage.OutageCluster;
 import io.locker.testkit.outage.OutageContract;
@@ -63,12 +62,13 @@ class RedisOutageTest extends OutageContract {
         TestServer replica = TestServers.own(
                 RedisLaunchConfig.PLAIN.with("--replicaof", "127.0.0.1", Integer.toString(primary.port())));
         TestServer sentinel = TestServers.own(new SentinelLaunchConfig(primary.port()));
-        try (RedisConsole console = RedisConsole.of(sentinel.port())) {
-            Await.until("the Sentinel knows the replica", () -> RedisSentinelTest.knowsReplica(console));
-        }
+        RedisSentinelTest.awaitReplica(primary, sentinel);
         return Optional.of(new OutageCluster(
                 "redis-sentinel://127.0.0.1:" + sentinel.port() + "/0#mymaster",
-                primary::freeze,
+                () -> {
+                    RedisSentinelTest.awaitReplica(primary, sentinel);
+                    primary.freeze();
+                },
                 () -> List.of(sentinel, replica, primary).forEach(TestServer::close)));
     }
 }

@@ -44,12 +44,26 @@ final class RedisSentinelTest {
 
     @BeforeEach
     void awaitAll() {
+        awaitReplica(primary, sentinel);
+    }
+
+    /**
+     * Waits until a failover would lose nothing. A new replica reports its link as up before it receives writes, which
+     * the primary withholds until the replica's next acknowledgement.
+     */
+    static void awaitReplica(TestServer primary, TestServer sentinel) {
+        try (RedisConsole console = RedisConsole.of(primary.port())) {
+            Await.until("the replica has all writes", () -> {
+                console.ask("PUBLISH", "replicated", "");
+                return console.ask("WAIT", "1", "100").isNumber(1);
+            });
+        }
         try (RedisConsole console = RedisConsole.of(sentinel.port())) {
             Await.until("the Sentinel knows the replica", () -> knowsReplica(console));
         }
     }
 
-    static boolean knowsReplica(RedisConsole console) {
+    private static boolean knowsReplica(RedisConsole console) {
         RedisReply said = console.ask("SENTINEL", "REPLICAS", "mymaster");
         if (said.list().isEmpty()) {
             return false;
