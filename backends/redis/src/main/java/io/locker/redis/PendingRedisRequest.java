@@ -1,5 +1,7 @@
 package io.locker.redis;
 
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -7,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 class PendingRedisRequest {
     private final RedisRequest request;
     private final AtomicReference<Fate> fate = new AtomicReference<>(Fate.QUEUED);
+    private final Queue<Runnable> wakeUps = new ConcurrentLinkedQueue<>();
     private volatile @Nullable RedisReply reply;
 
     /** The thread that writes and a caller that gives up race to end {@link #QUEUED}; the first one decides. */
@@ -45,7 +48,19 @@ class PendingRedisRequest {
         return reply;
     }
 
-    final boolean isDone() {
+    /** Adds a task that wakes a caller. The caller must check for the reply afterwards. */
+    final void addWakeUp(Runnable wakeUp) {
+        wakeUps.add(wakeUp);
+    }
+
+    /** Wakes the callers that wait for this request. */
+    final void wakeCallers() {
+        for (Runnable wakeUp = wakeUps.poll(); wakeUp != null; wakeUp = wakeUps.poll()) {
+            wakeUp.run();
+        }
+    }
+
+    boolean isDone() {
         return reply != null;
     }
 }

@@ -4,6 +4,7 @@ import io.locker.internal.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -37,16 +38,21 @@ final class RedisPipeline {
     private final RespStream stream;
     private final TimeSource time;
     private final Queue<PendingRedisRequest> unsent = new ConcurrentLinkedQueue<>();
-    private final Queue<Follower> followers = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean hasLeader = new AtomicBoolean();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final ThreadPoolExecutor standIn;
+
+    /** The followers that may lead. One that has left stays until a leader passes it, so that no thread searches. */
+    private final Queue<Follower> successors = new ConcurrentLinkedQueue<>();
 
     /** The number of platform threads that have been woken for their reply, but have not resumed yet. */
     private final AtomicInteger waking = new AtomicInteger();
 
     /** Used only by the leader. */
     private final Queue<PendingRedisRequest> unanswered = new ArrayDeque<>();
+
+    /** The requests of one read, whose callers the leader wakes together. */
+    private final Queue<PendingRedisRequest> answered = new ArrayDeque<>();
 
     /** Whether the leader must be woken for a new request. */
     private volatile boolean leaderWaits;
@@ -60,6 +66,7 @@ final class RedisPipeline {
         private final Thread thread = Thread.currentThread();
         private final PendingRedisRequest call;
         private final boolean mayLead;
+        private final AtomicBoolean waiting = new AtomicBoolean(true);
 
         Follower(PendingRedisRequest call, boolean mayLead) {
             this.call = call;
@@ -108,10 +115,21 @@ final class RedisPipeline {
      */
     void await(PendingRedisRequest call, long deadline) {
         if (isVirtual(Thread.currentThread())) {
-            standIn.execute(() -> await(call, deadline));
+            standIn.execute(() -> standInFor(call, deadline));
             follow(new Follower(call, false), deadline);
         } else if (!isOver(call) && (tryToLead() || follow(new Follower(call, true), deadline))) {
             lead(call, deadline);
+        }
+    }
+
+    /** A failure wakes only platform threads, so the stand-in passes it on. */
+    private void standInFor(PendingRedisRequest call, long deadline) {
+        try {
+            await(call, deadline);
+        } finally {
+            if (isOver(call)) {
+                call.wakeCallers();
+            }
         }
     }
 
@@ -139,7 +157,10 @@ final class RedisPipeline {
     private boolean follow(Follower self, long deadline) {
         boolean interrupted = false;
         // A leader changes the state before it looks for followers, and a follower enlists before it checks the state.
-        followers.add(self);
+        self.call.addWakeUp(() -> wakeFinished(self));
+        if (self.mayLead) {
+            successors.add(self);
+        }
         try {
             while (!isOver(self.call)) {
                 if (self.mayLead && tryToLead()) {
@@ -154,7 +175,7 @@ final class RedisPipeline {
             }
             return false;
         } finally {
-            boolean wasWoken = !followers.remove(self);
+            boolean wasWoken = !self.waiting.getAndSet(false);
             if (wasWoken && self.mayLead) {
                 waking.decrementAndGet();
                 wakeLeaderToWrite();
@@ -236,26 +257,18 @@ final class RedisPipeline {
                 throw new IOException("The server sent a reply without a request.", reply.error());
             }
             call.complete(reply);
+            answered.add(call);
         }
         expectsReply = !unanswered.isEmpty();
-        wakeFinishedFollowers();
+        for (PendingRedisRequest call = answered.poll(); call != null; call = answered.poll()) {
+            call.wakeCallers();
+        }
         return true;
     }
 
-    private void wakeFinishedFollowers() {
-        if (followers.isEmpty()) {
-            return;
-        }
-        for (Follower follower : followers) {
-            if (isOver(follower.call)) {
-                wakeFinished(follower);
-            }
-        }
-    }
-
-    /** A follower that has already left the queue by itself is not counted, because it would never count down. */
+    /** A follower that has already stopped waiting is not counted, because it would never count down. */
     private void wakeFinished(Follower follower) {
-        if (followers.remove(follower)) {
+        if (follower.waiting.getAndSet(false)) {
             if (follower.mayLead) {
                 waking.incrementAndGet();
             }
@@ -264,11 +277,14 @@ final class RedisPipeline {
     }
 
     private void wakeSuccessor() {
-        if (followers.isEmpty()) {
+        if (successors.isEmpty()) {
             return;
         }
-        for (Follower follower : followers) {
-            if (follower.mayLead && !follower.call.isDone()) {
+        for (Iterator<Follower> queued = successors.iterator(); queued.hasNext(); ) {
+            Follower follower = queued.next();
+            if (!follower.waiting.get()) {
+                queued.remove();
+            } else if (!follower.call.isDone()) {
                 LockSupport.unpark(follower.thread);
                 return;
             }
@@ -286,7 +302,7 @@ final class RedisPipeline {
         if (failure.compareAndSet(null, why)) {
             stream.close();
             standIn.shutdown();
-            wakeFinishedFollowers();
+            successors.forEach(this::wakeFinished);
         }
     }
 }

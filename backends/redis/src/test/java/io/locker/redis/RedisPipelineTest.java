@@ -100,6 +100,37 @@ final class RedisPipelineTest {
     }
 
     @Test
+    void aReplyCostsTheSameHoweverManyCallersWait() throws Exception {
+        int callers = 200;
+        AtomicInteger checks = new AtomicInteger();
+        List<Future<Object>> replies = new ArrayList<>();
+        for (int caller = 0; caller < callers; caller++) {
+            PendingRedisRequest call = new PendingRedisRequest(PING) {
+                @Override
+                boolean isDone() {
+                    checks.incrementAndGet();
+                    return super.isDone();
+                }
+            };
+            FutureTask<Object> task = new FutureTask<>(() -> {
+                wire.send(call);
+                return String.valueOf(wire.await(call, time.nanos() + Await.EVENTUALLY.toNanos()));
+            });
+            Thread unused = start(task);
+            replies.add(task);
+            expect(ENCODED_PING);
+        }
+        checks.set(0);
+
+        for (Future<Object> next : replies) {
+            reply(":1\r\n");
+            assertThat(Await.get(next)).isEqualTo("1");
+        }
+
+        assertThat(checks).hasValueLessThan(20 * callers);
+    }
+
+    @Test
     void queuedRequestsShareOneWrite() throws Exception {
         PendingRedisRequest queued = wire.send(PING);
         Future<Object> caller = askAside(PING);
