@@ -20,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -58,15 +60,34 @@ final class RedisConnector implements AutoCloseable {
 
     /** Connects to one server, at whichever of its IP addresses responds. */
     RedisConnection connect(HostPort node, ConnectionRequest request, long deadline) {
+        return connect(node, request, deadline, connection -> connection, connection -> true);
+    }
+
+    /**
+     * Visits the IP addresses of a host name, which may be different servers, until one is suitable.
+     *
+     * @param visit examines a connection, which it then owns
+     * @return the first suitable result; otherwise the last one
+     */
+    <T> T connect(
+            HostPort node,
+            ConnectionRequest request,
+            long deadline,
+            Function<RedisConnection, T> visit,
+            Predicate<T> suitable) {
+        T unsuitable = null;
         List<RedisRequest> handshake = handshake(node, request, deadline);
         HostRotation.Round<InetAddress, BackendUnavailableException> round =
                 resolve(node).round(deadline);
         while (round.next()) {
             Attempt attempt = new Attempt(node, new InetSocketAddress(round.host(), node.port()), round.deadline());
             try {
-                RedisConnection connection = attempt.connect(engine(node), handshake);
-                round.succeeded();
-                return connection;
+                T result = visit.apply(attempt.connect(engine(node), handshake));
+                if (suitable.test(result)) {
+                    round.succeeded();
+                    return result;
+                }
+                unsuitable = result;
             } catch (IOException | BrokenConnectionException | TimeoutException e) {
                 round.failed(attempt.explain(e), HostRotation.Failure.UNREACHABLE);
             } catch (RedisErrorReplyException e) {
@@ -74,7 +95,10 @@ final class RedisConnector implements AutoCloseable {
                         e, node + (e.is("WRONGPASS") ? request.login().hint() : ""));
             }
         }
-        throw round.error();
+        if (unsuitable == null) {
+            throw round.error();
+        }
+        return unsuitable;
     }
 
     boolean hasCredentialsProvider() {

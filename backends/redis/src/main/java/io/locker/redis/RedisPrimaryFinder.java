@@ -146,7 +146,15 @@ final class RedisPrimaryFinder {
     }
 
     private Answer visitServer(Candidate candidate, Purpose purpose, long deadline) {
-        RedisConnection wire = network.connect(candidate.node(), request(purpose), deadline);
+        return network.connect(
+                candidate.node(),
+                request(purpose),
+                deadline,
+                wire -> examineOrClose(candidate, wire, deadline),
+                answer -> !(answer instanceof Failed));
+    }
+
+    private Answer examineOrClose(Candidate candidate, RedisConnection wire, long deadline) {
         Answer answer = null;
         try {
             answer = examine(candidate, wire, deadline);

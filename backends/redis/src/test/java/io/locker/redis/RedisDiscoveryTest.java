@@ -4,12 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.FaultProxy;
+import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A client finds the primary when some nodes of its address are gone, silent or out of date. */
 @Tag("ci")
@@ -29,6 +39,27 @@ final class RedisDiscoveryTest extends RedisFaultTestBase {
                             LONG)) {
                 assertThat(take(store).applied()).isTrue();
             }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The test needs several loopback addresses.")
+    void aClientPassesAReplicaAmongTheAddressesOfAName(@TempDir Path folder) throws IOException {
+        Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 redis.test\n127.0.0.3 redis.test\n");
+        int port = TestServers.freePort();
+        try (TestServer replica = TestServers.own(
+                        RedisLaunchConfig.PLAIN.with("--replicaof", "127.0.0.1", Integer.toString(server().port())));
+                FaultProxy first = new FaultProxy(new InetSocketAddress("127.0.0.2", port), replica.port());
+                FaultProxy second = new FaultProxy(new InetSocketAddress("127.0.0.3", port), server().port())) {
+            TestProcess.Result result = TestProcess.java(
+                            List.of("-Djdk.net.hosts.file=" + hosts),
+                            LockTakingProgram.class,
+                            "redis://redis.test:" + port)
+                    .run();
+
+            assertThat(result.requireSuccess()).contains("done");
+            assertThat(first.connections()).isPositive();
+            assertThat(second.connections()).isPositive();
         }
     }
 
