@@ -5,16 +5,24 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
+import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import java.util.List;
 
-/** Creates SOFAJRaft's storage, and notifies a listener of each write to the log. */
+/** Creates SOFAJRaft's storage, which reports each write to the log and of a vote. */
 final class ObservedStorageFactory extends DefaultJRaftServiceFactory {
     private final FsyncListener listener;
+    private final AdaptiveElectionTimeout electionTimeout;
 
-    ObservedStorageFactory(FsyncListener listener) {
+    ObservedStorageFactory(FsyncListener listener, AdaptiveElectionTimeout electionTimeout) {
         this.listener = listener;
+        this.electionTimeout = electionTimeout;
+    }
+
+    @Override
+    public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions options) {
+        return new TimedVoteStorage(uri, options, electionTimeout);
     }
 
     @Override

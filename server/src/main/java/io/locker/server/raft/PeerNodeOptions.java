@@ -34,7 +34,7 @@ final class PeerNodeOptions extends NodeOptions {
         return electionTimeout;
     }
 
-    /** Returns new options whose random delay gives a vote the additional time, which its fixed timer would not. */
+    /** Returns new options whose random delay grows with the timeout, so that slow nodes stand one by one. */
     RaftOptions newRaftOptions() {
         int spread = getElectionTimeoutMs() / ELECTION_SPREAD;
         return new RaftOptions() {

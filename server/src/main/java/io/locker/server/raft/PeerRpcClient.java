@@ -3,6 +3,7 @@ package io.locker.server.raft;
 import com.alipay.remoting.Connection;
 import com.alipay.remoting.ConnectionPool;
 import com.alipay.remoting.DefaultConnectionManager;
+import com.alipay.remoting.rpc.exception.InvokeTimeoutException;
 import com.alipay.sofa.jraft.error.RemotingException;
 import com.alipay.sofa.jraft.rpc.InvokeCallback;
 import com.alipay.sofa.jraft.rpc.InvokeContext;
@@ -24,7 +25,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SOFAJRaft's client for other nodes, which connects in the background, and times heartbeats and votes.
+ * SOFAJRaft's client for other nodes, which connects in the background, times heartbeats and votes, and replaces silent
+ * connections.
  *
  * <p>SOFAJRaft connects by a ping, under the node's lock, to one node after the other. A ping to a machine that is
  * switched off takes longer than a vote may, so the candidate would give up before it had asked the living nodes.
@@ -33,6 +35,9 @@ final class PeerRpcClient extends BoltRpcClient {
     private final long maxWait;
     private final AdaptiveElectionTimeout electionTimeout;
     private final Map<Endpoint, Ping> pings = new ConcurrentHashMap<>();
+
+    /** The nodes that are being probed, and have not responded to any request since the probe began. */
+    private final Map<Endpoint, Object> suspects = new ConcurrentHashMap<>();
 
     /** A pending ping, and the deadline until which callers wait for it. */
     private record Ping(FutureTask<Object> answer, long awaitedUntil) {}
@@ -68,12 +73,17 @@ final class PeerRpcClient extends BoltRpcClient {
             Endpoint node, Object request, @Nullable InvokeContext context, InvokeCallback callback, long timeoutMs)
             throws InterruptedException, RemotingException {
         try {
-            if (isHeartbeatOrVote(request)) {
+            Runnable responded = () -> {};
+            long limit = timeoutMs;
+            if (request instanceof RequestVoteRequest vote && !vote.getPreVote()) {
+                responded = electionTimeout.startVote();
+                limit = electionTimeout.maxVoteMillis();
+            } else if (isHeartbeatOrVote(request)) {
                 // SOFAJRaft would discard a heartbeat's response after half of the configured timeout.
-                super.invokeAsync(node, request, context, timed(callback), electionTimeout.maxMillis());
-            } else {
-                super.invokeAsync(node, request, context, callback, timeoutMs);
+                responded = electionTimeout.startRoundTrip();
+                limit = electionTimeout.maxMillis();
             }
+            super.invokeAsync(node, request, context, observed(node, responded, callback), limit);
         } catch (RemotingException e) {
             discardDeadPools();
             throw e;
@@ -87,13 +97,40 @@ final class PeerRpcClient extends BoltRpcClient {
                         && !append.hasData());
     }
 
-    private InvokeCallback timed(InvokeCallback callback) {
-        Runnable responded = electionTimeout.startRoundTrip();
+    /**
+     * Closes the connection to a node unless the node responds to a ping, which needs neither its disk nor its lock.
+     * After a partition, TCP may wait as long again before it retransmits, whereas a new connection works at once.
+     */
+    private void probe(Endpoint node) {
+        Object probe = new Object();
+        if (!super.checkConnection(node, false) || suspects.putIfAbsent(node, probe) != null) {
+            return;
+        }
+        InvokeCallback verdict = (response, failure) -> {
+            if (suspects.remove(node, probe) && failure instanceof InvokeTimeoutException) {
+                closeConnection(node);
+            }
+        };
+        try {
+            PingRequest ping = PingRequest.newBuilder().setSendTimestamp(0).build();
+            super.invokeAsync(node, ping, null, verdict, electionTimeout.maxMillis());
+        } catch (RemotingException e) {
+            suspects.remove(node, probe);
+        } catch (InterruptedException e) {
+            suspects.remove(node, probe);
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private InvokeCallback observed(Endpoint node, Runnable responded, InvokeCallback callback) {
         return new InvokeCallback() {
             @Override
             public void complete(@Nullable Object response, @Nullable Throwable failure) {
                 if (failure == null) {
+                    suspects.remove(node);
                     responded.run();
+                } else if (failure instanceof InvokeTimeoutException) {
+                    probe(node);
                 }
                 callback.complete(response, failure);
             }

@@ -29,7 +29,7 @@ final class RaftNodeOptions {
         raft.setOpenStatistics(false);
         options.setRaftOptions(raft);
         options.setFsm(adapter);
-        options.setServiceFactory(new ObservedStorageFactory(fsyncs));
+        options.setServiceFactory(new ObservedStorageFactory(fsyncs, options.electionTimeout()));
         Configuration founders = new Configuration();
         founders(settings, directory.identity()).forEach(founder -> founders.addPeer(RaftReplicatedLog.peer(founder)));
         options.setInitialConf(founders);

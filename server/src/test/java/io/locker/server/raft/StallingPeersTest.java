@@ -78,6 +78,17 @@ final class StallingPeersTest {
     }
 
     @Test
+    void nodesReplaceConnectionsThatHaveGoneSilent() {
+        Optional<LogStatus.Term> before = leadership();
+        proxies.forEach(FaultProxy::freezeWhatIsThere);
+
+        Await.until("a node leads in a later term", () -> {
+            Optional<LogStatus.Term> now = leadership();
+            return now.isPresent() && !now.equals(before);
+        });
+    }
+
+    @Test
     void recurringStallsDoNotDeposeEveryLeader() {
         Await.until(
                 Await.EVENTUALLY,
