@@ -28,7 +28,8 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
  */
 final class DynamoDbIdentity implements AwsCredentialsProvider, AutoCloseable {
     private static final String PROFILE_IDENTITY =
-            "aws_access_key_id|aws_secret_access_key|role_arn|web_identity_token_file|credential_process|login_session|sso_.*";
+            "aws_access_key_id|aws_secret_access_key|role_arn|web_identity_token_file"
+                    + "|credential_process|login_session|sso_.*";
 
     private final String source;
     private final Supplier<AwsCredentialsProvider> factory;

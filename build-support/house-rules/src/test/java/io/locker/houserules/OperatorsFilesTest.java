@@ -44,6 +44,7 @@ class OperatorsFilesTest {
 
             export LOCKER_AT=file:$DIR/locks
             locker run --history nightly -- true
+            locker setup
             locker ls nightly
             locker show nightly
             locker wait nightly
