@@ -3,13 +3,13 @@ package io.locker.jdbc.mysql;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.NotSetUp;
 import io.locker.internal.PasswordSource;
+import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
-import io.locker.jdbc.portable.PortableStores;
 import io.locker.spi.Backend;
-import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;
+import io.locker.spi.StoreBackend;
 import java.util.Set;
 
 /**
@@ -19,7 +19,7 @@ import java.util.Set;
  * one is used. An address needs {@code org.mariadb.jdbc:mariadb-java-client} on the class path. An application that has
  * a {@link javax.sql.DataSource}, with either vendor's driver, uses {@link MysqlOptions} instead.
  */
-public final class MysqlBackendProvider implements BackendProvider {
+public final class MysqlBackendProvider implements SqlStoreProvider {
     private static final Set<String> SCHEMES = Set.of("mysql", "mariadb");
 
     /** Creates the provider; called by the service loader. */
@@ -59,7 +59,7 @@ public final class MysqlBackendProvider implements BackendProvider {
         try {
             SqlTarget target = MysqlConnector.target(address, request);
             Backend backend = StoreKind.selectsPortable(request.uri())
-                    ? PortableStores.open(target, policy)
+                    ? SqlStoreProvider.of("jdbc").openStore(target, policy)
                     : MysqlBackend.open(
                             MysqlStores.pool(target),
                             address.options(),
@@ -77,5 +77,15 @@ public final class MysqlBackendProvider implements BackendProvider {
                             + " it, or give Locker a DataSource. missing=" + e.getMessage(),
                     e);
         }
+    }
+
+    @Override
+    public StoreBackend openStore(SqlTarget target, Policy policy) {
+        return MysqlStores.open(target, policy);
+    }
+
+    @Override
+    public void examineStore(SqlTarget target, Checkup checkup) {
+        MysqlStores.examine(target, checkup);
     }
 }

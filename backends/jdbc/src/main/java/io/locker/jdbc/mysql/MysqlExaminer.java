@@ -4,11 +4,11 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
+import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
-import io.locker.jdbc.portable.PortableStores;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -62,7 +62,7 @@ final class MysqlExaminer {
         SqlTarget target = MysqlConnector.target(address.withoutCreatingDatabase(), request);
         try {
             if (StoreKind.selectsPortable(request.uri())) {
-                PortableStores.examine(target, checkup);
+                SqlStoreProvider.of("jdbc").examineStore(target, checkup);
             } else {
                 examine(target, checkup);
             }

@@ -4,13 +4,13 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.internal.SqlFailure;
 import io.locker.internal.SqlProduct;
 import io.locker.jdbc.choice.OtherStore;
+import io.locker.jdbc.choice.SqlStoreProvider;
+import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
 import io.locker.jdbc.connection.SqlErrors;
-import io.locker.jdbc.mysql.MysqlStores;
-import io.locker.jdbc.postgresql.PostgresStores;
 import io.locker.spi.Backend;
-import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;
+import io.locker.spi.StoreBackend;
 import io.locker.versioned.VersionedBackend;
 import java.util.Set;
 
@@ -21,7 +21,7 @@ import java.util.Set;
  * <p>The address is the URL of a JDBC driver on the class path, such as {@code jdbc:h2:tcp://host/locks}. An
  * application that has a {@link javax.sql.DataSource} uses {@link JdbcOptions} instead.
  */
-public final class JdbcBackendProvider implements BackendProvider {
+public final class JdbcBackendProvider implements SqlStoreProvider {
 
     /** Creates the provider; called by the service loader. */
     public JdbcBackendProvider() {}
@@ -59,8 +59,8 @@ public final class JdbcBackendProvider implements BackendProvider {
                 () -> SqlStore.open(address.newRequests(), prefix, address.selectsPortable(), policy, request)
                         .openBackend(policy, request),
                 product -> product == SqlProduct.POSTGRESQL
-                        ? PostgresStores.open(address.nativeTarget(), policy)
-                        : MysqlStores.open(address.nativeTarget(), policy));
+                        ? SqlStoreProvider.of("postgresql").openStore(address.nativeTarget(), policy)
+                        : SqlStoreProvider.of("mysql").openStore(address.nativeTarget(), policy));
     }
 
     @Override
@@ -71,10 +71,20 @@ public final class JdbcBackendProvider implements BackendProvider {
             JdbcExaminer.examine(address.newRequests(), prefix, address.selectsPortable(), request, checkup);
         } catch (BackendUnavailableException e) {
             if (OtherStore.productOrRethrow(e) == SqlProduct.POSTGRESQL) {
-                PostgresStores.examine(address.nativeTarget(), checkup);
+                SqlStoreProvider.of("postgresql").examineStore(address.nativeTarget(), checkup);
             } else {
-                MysqlStores.examine(address.nativeTarget(), checkup);
+                SqlStoreProvider.of("mysql").examineStore(address.nativeTarget(), checkup);
             }
         }
+    }
+
+    @Override
+    public StoreBackend openStore(SqlTarget target, Policy policy) {
+        return PortableStores.open(target, policy);
+    }
+
+    @Override
+    public void examineStore(SqlTarget target, Checkup checkup) {
+        PortableStores.examine(target, checkup);
     }
 }

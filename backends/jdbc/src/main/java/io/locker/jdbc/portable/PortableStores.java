@@ -8,7 +8,7 @@ import io.locker.spi.Checkup;
 import io.locker.spi.StoreBackend;
 
 /** Opens the portable store for an address of another scheme. Not public API. */
-public final class PortableStores {
+final class PortableStores {
     private PortableStores() {}
 
     /**
@@ -18,7 +18,7 @@ public final class PortableStores {
      * @param policy what to do about missing tables
      * @return a backend, to be closed by the caller
      */
-    public static StoreBackend open(SqlTarget target, Policy policy) {
+    static StoreBackend open(SqlTarget target, Policy policy) {
         String prefix = checkedPrefix(target);
         return SqlStore.open(requests(target), prefix, true, policy, target.request())
                 .openBackend(policy, target.request());
@@ -30,7 +30,7 @@ public final class PortableStores {
      * @param target the database
      * @param checkup the receiver of the results
      */
-    public static void examine(SqlTarget target, Checkup checkup) {
+    static void examine(SqlTarget target, Checkup checkup) {
         String prefix = checkedPrefix(target);
         JdbcExaminer.examine(requests(target), prefix, true, target.request(), checkup);
     }

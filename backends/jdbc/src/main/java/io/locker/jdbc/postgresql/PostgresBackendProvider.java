@@ -2,12 +2,13 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.PasswordSource;
+import io.locker.jdbc.choice.SqlStoreProvider;
+import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
-import io.locker.jdbc.portable.PortableStores;
 import io.locker.spi.Backend;
-import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;
+import io.locker.spi.StoreBackend;
 import java.util.Set;
 
 /**
@@ -18,7 +19,7 @@ import java.util.Set;
  * {@code listen}, {@code store} and {@code connections}; all others are passed to the driver, pgjdbc. A program that
  * has a {@link javax.sql.DataSource} uses {@link PostgresOptions} instead.
  */
-public final class PostgresBackendProvider implements BackendProvider {
+public final class PostgresBackendProvider implements SqlStoreProvider {
     private static final Set<String> SCHEMES = Set.of("postgresql", "postgres");
 
     /** Creates the provider. Called by {@link java.util.ServiceLoader}. */
@@ -53,7 +54,7 @@ public final class PostgresBackendProvider implements BackendProvider {
         try {
             PostgresAddress address = PostgresAddress.of(request.uri(), PasswordSource.of(request));
             Backend backend = StoreKind.selectsPortable(request.uri())
-                    ? PortableStores.open(PostgresConnector.target(address, request), policy)
+                    ? SqlStoreProvider.of("jdbc").openStore(PostgresConnector.target(address, request), policy)
                     : PostgresBackend.open(
                             PostgresConnector.pool(address),
                             address.options(),
@@ -71,5 +72,15 @@ public final class PostgresBackendProvider implements BackendProvider {
                             + e.getMessage(),
                     e);
         }
+    }
+
+    @Override
+    public StoreBackend openStore(SqlTarget target, Policy policy) {
+        return PostgresStores.open(target, policy);
+    }
+
+    @Override
+    public void examineStore(SqlTarget target, Checkup checkup) {
+        PostgresStores.examine(target, checkup);
     }
 }

@@ -4,11 +4,11 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
+import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource.BorrowedConnection;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
-import io.locker.jdbc.portable.PortableStores;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
@@ -97,7 +97,7 @@ final class PostgresExaminer {
         }
         SqlTarget target = PostgresConnector.target(address, request);
         if (StoreKind.selectsPortable(request.uri())) {
-            PortableStores.examine(target, checkup);
+            SqlStoreProvider.of("jdbc").examineStore(target, checkup);
         } else {
             examine(target, address.options(), checkup);
         }

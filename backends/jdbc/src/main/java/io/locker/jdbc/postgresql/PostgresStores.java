@@ -7,7 +7,7 @@ import io.locker.spi.Checkup;
 import io.locker.spi.StoreBackend;
 
 /** Opens the native store for an address of another scheme. Not public API. */
-public final class PostgresStores {
+final class PostgresStores {
     private PostgresStores() {}
 
     /**
@@ -17,7 +17,7 @@ public final class PostgresStores {
      * @param policy what to do about missing tables
      * @return a backend, to be closed by the caller
      */
-    public static StoreBackend open(SqlTarget target, Policy policy) {
+    static StoreBackend open(SqlTarget target, Policy policy) {
         return PostgresBackend.open(
                 pool(target), options(target), target.shown(), target.request().requestTimeout(), policy);
     }
@@ -28,7 +28,7 @@ public final class PostgresStores {
      * @param target the database
      * @param checkup the receiver of the results
      */
-    public static void examine(SqlTarget target, Checkup checkup) {
+    static void examine(SqlTarget target, Checkup checkup) {
         PostgresExaminer.examine(target, options(target), checkup);
     }
 

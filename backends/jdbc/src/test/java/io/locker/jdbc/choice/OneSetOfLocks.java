@@ -10,10 +10,7 @@ import io.locker.api.Hold;
 import io.locker.internal.BackendProviderLookup;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.SchemaRepair.Policy;
-import io.locker.jdbc.mysql.MysqlStores;
 import io.locker.jdbc.portable.JdbcOptions;
-import io.locker.jdbc.portable.PortableStores;
-import io.locker.jdbc.postgresql.PostgresStores;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Check;
@@ -243,10 +240,10 @@ abstract class OneSetOfLocks {
 
     private StoreBackend open(StoreKind kind, SqlTarget target) {
         if (kind == StoreKind.PORTABLE) {
-            return PortableStores.open(target, Policy.INSTALL);
+            return SqlStoreProvider.of("jdbc").openStore(target, Policy.INSTALL);
         }
         return url().startsWith("mariadb")
-                ? MysqlStores.open(target, Policy.INSTALL)
-                : PostgresStores.open(target, Policy.INSTALL);
+                ? SqlStoreProvider.of("mysql").openStore(target, Policy.INSTALL)
+                : SqlStoreProvider.of("postgresql").openStore(target, Policy.INSTALL);
     }
 }
