@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.springframework.aot.generate.GeneratedFiles.Kind;
 import org.springframework.aot.generate.InMemoryGeneratedFiles;
+import org.springframework.boot.test.autoconfigure.json.AutoConfigureJsonTesters;
 import org.springframework.boot.test.autoconfigure.json.JsonTest;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.aot.TestContextAotGenerator;
@@ -17,6 +18,7 @@ import org.springframework.test.context.aot.TestContextAotGenerator;
 @Tag("ci")
 class TestSliceAotTest {
     @JsonTest(properties = "spring.main.banner-mode=off")
+    @AutoConfigureJsonTesters(enabled = false) // they need JsonPath, which is not on the class path
     @ContextConfiguration(classes = LockerPropertiesTest.Job.class)
     static class Slice {}
 
