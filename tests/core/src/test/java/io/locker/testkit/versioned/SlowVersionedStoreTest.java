@@ -30,7 +30,7 @@ final class SlowVersionedStoreTest {
     private final StoreBackend slow = openSlow();
 
     @Test
-    void closingTakesOneTimeoutHoweverManyLocksAreFree() {
+    void closingTakesOneDeleteForEachFreeLockAndLeavesNone() {
         for (int i = 0; i < 200; i++) {
             write(slow, new LockName("name/" + i), "held");
             write(slow, new LockName("name/" + i), null);
@@ -39,8 +39,8 @@ final class SlowVersionedStoreTest {
 
         slow.close();
 
-        assertThat(Duration.ofNanos(scene.time.nanos() - start)).isEqualTo(TIMEOUT);
-        assertThat(scene.server.items()).hasSize(1 + 200 - 50);
+        assertThat(Duration.ofNanos(scene.time.nanos() - start)).isEqualTo(LATENCY.multipliedBy(200));
+        assertThat(scene.server.items()).containsOnlyKeys("f");
     }
 
     @Test
