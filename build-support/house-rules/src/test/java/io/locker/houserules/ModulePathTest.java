@@ -101,7 +101,9 @@ class ModulePathTest {
         String app = compile("backend-first", "module app { requires io.locker.jdbc; }", """
                 package app;
 
-                import io.locker.spi.*;
+                import io.locker.spi.BackendProvider;
+                import io.locker.spi.BackendUri;
+                import io.locker.spi.TimeSource;
 
                 public class Main {
                     public static void main(String[] unused) {
@@ -124,7 +126,10 @@ class ModulePathTest {
         String backend = compile("own", declaration, """
                 package own;
 
-                import io.locker.spi.*;
+                import io.locker.spi.Backend;
+                import io.locker.spi.BackendProvider;
+                import io.locker.spi.BackendUri;
+                import io.locker.spi.TimeSource;
 
                 public class Main implements BackendProvider {
                     public java.util.Set<String> schemes() {

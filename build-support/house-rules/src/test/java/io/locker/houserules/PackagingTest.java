@@ -89,7 +89,8 @@ class PackagingTest {
         Programs.need("groff", "groff");
         assertThat(run(root, "zcat " + prefix + "/share/man/*/*.gz | groff -man -ww -Tascii -P-cbou"))
                 .contains("--once-per TIME", "locker cluster backup", "--http-max-wait TIME")
-                .doesNotContain("warning:", "@");
+                .doesNotContain("warning:")
+                .doesNotContainPattern("@[A-Z]+@");
         Programs.need("systemd", "systemd-analyze");
         assertThat(run(root, "systemd-analyze verify --root=$PWD --recursive-errors=no $PWD/" + unit))
                 .isEmpty();

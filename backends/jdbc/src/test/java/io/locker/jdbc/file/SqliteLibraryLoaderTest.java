@@ -66,8 +66,12 @@ final class SqliteLibraryLoaderTest {
     /** Mounts only a test directory as noexec, because the cache may also be in the system's temporary directory. */
     private FileStoreProcess beginWithoutProgramsInTemp(Path cache) throws IOException {
         Path tmp = Files.createDirectory(temp.resolve("no-programs"));
-        String mount = "mount --bind " + tmp + " " + tmp + " && mount -o remount,bind,noexec " + tmp
-                + " && XDG_CACHE_HOME=" + cache + " JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=" + tmp + " exec \"$@\"";
-        return FileStoreProcess.begin(List.of("unshare", "-m", "sh", "-c", mount, "sh"), temp.resolve("locks"), LONG);
+        String mount = """
+                mount --bind "$1" "$1" && mount -o remount,bind,noexec "$1" || exit
+                export XDG_CACHE_HOME="$2" JAVA_TOOL_OPTIONS="'-Djava.io.tmpdir=$1'"
+                shift 2 && exec "$@"
+                """;
+        List<String> wrapper = List.of("unshare", "-m", "sh", "-c", mount, "sh", tmp.toString(), cache.toString());
+        return FileStoreProcess.begin(wrapper, temp.resolve("locks"), LONG);
     }
 }
