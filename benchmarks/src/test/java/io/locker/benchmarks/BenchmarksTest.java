@@ -53,7 +53,7 @@ class BenchmarksTest {
 
     @Test
     void aLibraryThatFailsIsShownOnThePageBesideTheOthers() throws Exception {
-        Path page = Files.copy(Path.of("..", "docs", "performance.md"), temp.resolve("page.md"));
+        Path page = Files.copy(Path.of("..", "docs", "evidence", "performance.md"), temp.resolve("page.md"));
 
         assertThatThrownBy(() -> BenchmarkOutput.of(
                         temp,

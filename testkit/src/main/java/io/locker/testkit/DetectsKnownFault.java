@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Lists the known faults of lock systems that a test would detect. The ids are those of {@code docs/track-record.md},
- * which a test compares with these annotations.
+ * Lists the known faults of lock systems that a test would detect. The ids are those of
+ * {@code docs/contribute/track-record.md}, which a test compares with these annotations.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

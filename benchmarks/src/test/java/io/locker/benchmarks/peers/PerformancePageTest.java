@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The tests write invented figures into a copy of the real page. */
 class PerformancePageTest {
-    private static final Path REAL_PAGE = Path.of("..", "docs", "performance.md");
+    private static final Path REAL_PAGE = Path.of("..", "docs", "evidence", "performance.md");
     private static final Entrant LOCKER_ETCD = Entrant.of(Competitor.LOCKER_ETCD);
     private static final Entrant JETCD = Entrant.of(Competitor.JETCD);
     private static final Entrant LOCKER_MYSQL = Entrant.of(Competitor.LOCKER_MYSQL);

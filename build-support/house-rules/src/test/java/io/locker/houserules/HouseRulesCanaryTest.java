@@ -116,7 +116,7 @@ class HouseRulesCanaryTest {
                 arguments("README begins with code", "README.md", "\n".repeat(25) + "```sh\n```\n", "no code by"),
                 arguments(
                         "the track record names its tests",
-                        "docs/track-record.md",
+                        "docs/contribute/track-record.md",
                         "| A1 | Two holders | here | NoContract |\n",
                         "track-record.md:1: A1 names classes without such a test: [NoContract]"),
                 arguments(

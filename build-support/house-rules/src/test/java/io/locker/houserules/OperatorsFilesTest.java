@@ -84,7 +84,8 @@ class OperatorsFilesTest {
 
     @Test
     void theScriptRunsEveryCommandOfTheManual() throws IOException {
-        List<String> documented = matches("(?m)^#+ (locker [a-z-]+)$", Files.readString(ROOT.resolve("docs/cli.md")));
+        List<String> documented =
+                matches("(?m)^#+ (locker [a-z-]+)$", Files.readString(ROOT.resolve("docs/operate/cli.md")));
 
         assertThat(documented).contains("locker run", "locker server");
         assertThat(COMMANDS).contains(documented);

@@ -45,7 +45,7 @@ class ReadmeCommandsTest {
     }
 
     static Stream<Markdown.Fence> serverBlocks() {
-        return blocksOf("docs/server.md");
+        return blocksOf("docs/operate/server.md");
     }
 
     private static Stream<Markdown.Fence> blocksOf(String page) {
@@ -78,7 +78,7 @@ class ReadmeCommandsTest {
                 + " LOCKER_SERVER_PEER_PORT=" + ports.get(2) + "\n";
         TestProcess.Result result = run(REPOSITORY.root(), exports + commands);
         assertThat(result.exitCode())
-                .as("docs/server.md:%d printed%n%s", block.line(), result.output())
+                .as("docs/operate/server.md:%d printed%n%s", block.line(), result.output())
                 .isZero();
         assertThat(result.output())
                 .contains("ready 127.0.0.1:" + ports.get(2))

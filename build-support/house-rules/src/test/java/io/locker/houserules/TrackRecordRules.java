@@ -27,7 +27,7 @@ final class TrackRecordRules {
 
     /** Each row names classes that have a test for it, or says why there is none; each annotation has its row. */
     static List<String> namesItsTests(Repository repository) {
-        Path record = repository.root().resolve("docs").resolve("track-record.md");
+        Path record = repository.root().resolve("docs/contribute/track-record.md");
         if (!Files.exists(record)) {
             return List.of();
         }

@@ -19,14 +19,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/cli.md} says what the program does. */
+/** {@code docs/operate/cli.md} says what the program does. */
 final class DocumentationTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern OPTION_ROW = Pattern.compile("(?m)^\\|`(--[a-z-]+)(?: ([A-Z/:\\[\\]]+))?`\\|");
     private static final Pattern CODE_ROW = Pattern.compile("(?m)^\\|(\\d+)\\|");
     private static final Pattern VARIABLE = Pattern.compile("\\bLOCKER_[A-Z_]+\\b");
 
-    private final String text = read(ROOT.resolve("docs/cli.md"));
+    private final String text = read(ROOT.resolve("docs/operate/cli.md"));
 
     private static String read(Path file) {
         try {

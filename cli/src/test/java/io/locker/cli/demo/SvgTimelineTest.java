@@ -23,7 +23,7 @@ final class SvgTimelineTest {
     @Test
     void inReadmeIsDrawnFromTheRecordedEvents() throws IOException {
         assertThat(SvgTimeline.draw(recorded))
-                .as("docs/cli.md says how to draw the picture anew")
+                .as("docs/operate/cli.md says how to draw the picture anew")
                 .isEqualTo(Files.readString(DOCS.resolve("demo.svg")));
         assertThat(Files.readString(Path.of("../README.md"))).contains("docs/demo.svg");
     }

@@ -19,7 +19,7 @@ final class TerminationScheduleTest {
 
     @Test
     void theManualSaysWhichLeaseOutlivesWhichOutage() throws IOException {
-        List<MatchResult> rows = ROW.matcher(Files.readString(Path.of("../docs/cli.md")))
+        List<MatchResult> rows = ROW.matcher(Files.readString(Path.of("../docs/operate/cli.md")))
                 .results()
                 .toList();
 

@@ -61,7 +61,7 @@ final class ServerSimulationTest {
 
     @Test
     void theManualSaysHowToReplayASeed() throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "simulation.md"));
+        String page = Files.readString(Path.of("..", "docs", "contribute", "simulation.md"));
 
         assertThat(page.replaceAll("\\\\\n +", "")).contains(world(4711).replayCommand());
     }

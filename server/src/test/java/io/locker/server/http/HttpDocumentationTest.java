@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @Tag("ci")
 class HttpDocumentationTest {
-    private static final Path PAGE = Path.of("../docs/http-api.md");
+    private static final Path PAGE = Path.of("../docs/reference/http-api.md");
     private static final Pattern FENCE = Pattern.compile("(?ms)^```(sh|json)\n(.*?)^```$");
     private static final String END = "--- end of an example ---";
 

@@ -19,14 +19,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the commands in {@code docs/simulation.md} work. */
+/** Checks that the commands in {@code docs/contribute/simulation.md} work. */
 @Tag("alone")
 @Tag("ci")
 final class SimulationPageTest {
     private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
     private static final Pattern COMMAND = Pattern.compile("(?m)^(java|\\./mvnw .* -pl tests/core) .*$");
 
-    private final String page = read(ROOT.resolve("docs/simulation.md"));
+    private final String page = read(ROOT.resolve("docs/contribute/simulation.md"));
     private final String joined = page.replaceAll("\\\\\n +", "")
             .replace(
                     "$classes",
