@@ -360,6 +360,27 @@ public final class Locker implements AutoCloseable {
     }
 
     /**
+     * Ends the sessions of dead clients that hold or await the given locks, and waits as long as it takes to tell them
+     * from live ones. A program that exits when it finds a lock busy should call this method first, and try once more
+     * if it returns true.
+     *
+     * <p>On a log, and on a store without a clock, a session ends only after one client has watched it stay silent for
+     * its whole lease. If all clients exit sooner, a dead holder keeps its lock. On these backends, this method blocks
+     * until a live client's next heartbeat, or for a dead client's lease, by this client's monotonic clock. On the
+     * others, it only sends a few requests. It never shortens a lease, and ignores claims that arrive after the call.
+     *
+     * @param names the locks or semaphores
+     * @return true if a dead client may have blocked one of the locks; false if the clients were alive, even if they
+     *     have released the locks meanwhile
+     * @throws BackendUnavailableException if the backend did not respond; a retry is safe
+     * @throws NotPermittedException if the backend does not let this client read the sessions
+     * @throws InterruptedException if the thread is interrupted while waiting
+     */
+    public boolean expireDeadSessions(List<LockName> names) throws InterruptedException {
+        return client.expireDeadSessions(List.copyOf(Objects.requireNonNull(names, "names")));
+    }
+
+    /**
      * Reports the {@linkplain #statusOf status} of all locks that {@link #names} would list, and reads each of them
      * only once unless it has a dead session. The result is not an atomic snapshot, and a lock may have become free
      * meanwhile. Each request blocks for at most the request timeout.

@@ -86,6 +86,9 @@ public interface DistributedLock {
      * {@linkplain LockInfo.Holder#isKept() keeps} the lock, this method recalls it and waits at most half a second for
      * it.
      *
+     * <p>On some backends, a new client cannot tell at once that a holder has died. A program that exits after a failed
+     * try should call {@code Locker.expireDeadSessions} first.
+     *
      * @return the hold; empty if the lock is held or has waiters (see {@link #inspect()})
      * @throws BackendUnavailableException if the backend could not be reached, or did not decide within one request
      *     timeout; nothing is held

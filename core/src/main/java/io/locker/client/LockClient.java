@@ -15,6 +15,7 @@ import io.locker.api.ShardGroup;
 import io.locker.driver.CallDeadline;
 import io.locker.driver.ClientContext;
 import io.locker.driver.ClientSettings;
+import io.locker.driver.DeadSessionWait;
 import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
 import io.locker.driver.SessionPool;
@@ -289,6 +290,11 @@ public final class LockClient implements AutoCloseable {
     public List<LockStatus> statusOf(List<LockName> names) {
         context.requireOpen();
         return router.any().statusOf(names, backend::inspect);
+    }
+
+    /** Watches the sessions at the locks until each is known to be alive or dead; returns whether one was dead. */
+    public boolean expireDeadSessions(List<LockName> names) throws InterruptedException {
+        return new DeadSessionWait(context, router).run(names);
     }
 
     /** Passes the status of each lock with a prefix to an action, in the order of their names. */

@@ -10,6 +10,7 @@ import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -63,6 +64,11 @@ public interface BackendAdapter {
     /** Returns several locks with the liveness of their sessions, which is unknown unless the backend can tell. */
     default List<LockStatus> statusOf(List<LockName> names, Function<LockName, LockInfo> inspectOne) {
         return LivenessCheck.assuming(Liveness.UNKNOWN, inspectAll(names, inspectOne));
+    }
+
+    /** Returns the means to watch sessions; empty if the backend ends dead ones by itself. */
+    default Optional<SessionObserver> sessionObserver() {
+        return Optional.empty();
     }
 
     /** Passes the locks with a prefix to an action in order, or returns false if the backend lists only names. */

@@ -56,6 +56,22 @@ final class LivenessCheck {
                 .toList();
     }
 
+    /** Implements {@link SessionObserver#observe}. A closed session is absent too, but leaves no claim behind. */
+    Map<String, Liveness> observe(LockName name, Set<String> sessions) {
+        Set<String> ended = deadAmong(sessions);
+        Set<String> claiming = sessions(reader.apply(List.of(name)).get(0));
+        Map<String, Liveness> found = new HashMap<>();
+        for (String session : sessions) {
+            Liveness observed = store.observedLiveness(session);
+            if (claiming.contains(session)) {
+                found.put(session, ended.contains(session) ? Liveness.DEAD : observed);
+            } else {
+                found.put(session, observed == Liveness.DEAD ? Liveness.DEAD : Liveness.ALIVE);
+            }
+        }
+        return found;
+    }
+
     /** Checks the sessions that have not been checked yet, and returns the dead ones among them. */
     private Set<String> findDead(List<LockInfo> locks) {
         List<String> unchecked = locks.stream()
@@ -95,7 +111,7 @@ final class LivenessCheck {
         return new LockStatus(lock, sessions(lock).stream().collect(Collectors.toMap(session -> session, liveness)));
     }
 
-    private static Set<String> sessions(LockInfo lock) {
+    static Set<String> sessions(LockInfo lock) {
         return Stream.concat(
                         lock.holders().stream()
                                 .filter(holder -> !holder.grant().released())

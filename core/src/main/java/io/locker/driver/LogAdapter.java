@@ -1,6 +1,7 @@
 package io.locker.driver;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.Liveness;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
@@ -23,11 +24,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A caller appends its operation on its own thread, together with those of other callers. The log's delivery thread
  * applies entries and records their results. Joining the log and saving snapshots run on threads of the client.
  */
-final class LogAdapter extends LockTableAdapter {
+final class LogAdapter extends LockTableAdapter implements SessionObserver {
     private final LogBackend log;
     private final LogFollower feed;
     private final TableSuspender suspender;
@@ -294,6 +298,23 @@ final class LogAdapter extends LockTableAdapter {
     public LockInfo inspect(LockName name) {
         catchUp();
         return with(one -> info(one, name));
+    }
+
+    @Override
+    public Optional<SessionObserver> sessionObserver() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public LockInfo read(LockName name) {
+        return inspect(name);
+    }
+
+    @Override
+    public Map<String, Liveness> observe(LockName name, Set<String> sessions) {
+        catchUp();
+        return with(one -> sessions.stream()
+                .collect(Collectors.toMap(session -> session, session -> one.liveness(session, now()))));
     }
 
     @Override

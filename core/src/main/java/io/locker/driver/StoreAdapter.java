@@ -1,6 +1,7 @@
 package io.locker.driver;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.Liveness;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
@@ -31,6 +32,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +47,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A store as a backend: one lock client for each lock in use. */
-final class StoreAdapter implements BackendAdapter {
+final class StoreAdapter implements BackendAdapter, SessionObserver {
     /** The minimum size of a claim in a document, which bounds a lock's waiters by what the store can keep. */
     private static final int CLAIM_SIZE = 100;
 
@@ -407,6 +409,22 @@ final class StoreAdapter implements BackendAdapter {
     private List<LockStatus> withLiveness(List<LockInfo> locks) {
         LivenessCheck check = new LivenessCheck(store.sessions(), some -> readAll(some, this::infoOf));
         return client.bugs().call("FindDeadSessions", () -> check.statusOf(locks));
+    }
+
+    @Override
+    public Optional<SessionObserver> sessionObserver() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public LockInfo read(LockName name) {
+        return reading(name, () -> infoOf(name, store.read(name)));
+    }
+
+    @Override
+    public Map<String, Liveness> observe(LockName name, Set<String> sessions) {
+        LivenessCheck check = new LivenessCheck(store.sessions(), some -> readAll(some, this::infoOf));
+        return client.bugs().call("FindDeadSessions", () -> check.observe(name, sessions));
     }
 
     private LockInfo infoOf(LockName name, LockRecord record) {

@@ -1,5 +1,6 @@
 package io.locker.internal;
 
+import io.locker.api.Liveness;
 import io.locker.spi.TimeSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,10 +34,20 @@ public final class StalledHeartbeatDetector {
         long now = time.nanos();
         ObservedHeartbeat first = observed.get(session);
         if (first == null || first.beat != beat) {
-            observed.put(session, new ObservedHeartbeat(beat, now));
+            observed.put(session, new ObservedHeartbeat(beat, now, first == null ? Liveness.UNKNOWN : Liveness.ALIVE));
             return false;
         }
-        return now - first.atNanos >= leaseNanos;
+        if (now - first.atNanos < leaseNanos) {
+            return false;
+        }
+        observed.put(session, new ObservedHeartbeat(beat, first.atNanos, Liveness.DEAD));
+        return true;
+    }
+
+    /** Returns whether a session's heartbeat had changed or stalled when it was last recorded, or neither yet. */
+    public synchronized Liveness liveness(String session) {
+        ObservedHeartbeat last = observed.get(session);
+        return last == null ? Liveness.UNKNOWN : last.liveness;
     }
 
     /** Forgets a session that is dead. */
@@ -45,5 +56,5 @@ public final class StalledHeartbeatDetector {
     }
 
     /** A beat, and when it was seen first. */
-    private record ObservedHeartbeat(long beat, long atNanos) {}
+    private record ObservedHeartbeat(long beat, long atNanos, Liveness liveness) {}
 }

@@ -1,6 +1,7 @@
 package io.locker.spi;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.Liveness;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import java.time.Duration;
@@ -97,6 +98,19 @@ public interface StoreSessions {
      */
     default boolean detectsExpiryOnFirstCheck() {
         return true;
+    }
+
+    /**
+     * Returns what this client's calls of {@link #bury} have shown about a session. A store that must observe sessions
+     * overrides this method, so that a short-lived client knows how long to stay. The client never takes over a lock
+     * because of the result. This method does no I/O. The default implementation returns {@link Liveness#ALIVE}.
+     *
+     * @param session a session that this client has checked
+     * @return {@link Liveness#DEAD} if this client has seen it expire; {@link Liveness#ALIVE} if it has seen a new
+     *     heartbeat within the time to live, or needs no further check; otherwise {@link Liveness#UNKNOWN}
+     */
+    default Liveness observedLiveness(String session) {
+        return Liveness.ALIVE;
     }
 
     /**

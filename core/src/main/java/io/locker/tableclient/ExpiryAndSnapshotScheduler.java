@@ -92,6 +92,10 @@ final class ExpiryAndSnapshotScheduler {
                 : null;
     }
 
+    boolean isSilent(SessionView session, long now) {
+        return watch.isSilent(session, now);
+    }
+
     /** How much longer than the first in rank this participant waits. */
     private long rankDelay(long now) {
         int before = 0;

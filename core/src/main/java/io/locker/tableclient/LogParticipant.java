@@ -1,6 +1,7 @@
 package io.locker.tableclient;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.Liveness;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
@@ -95,6 +96,7 @@ public final class LogParticipant {
     private final ExpiryAndSnapshotScheduler chores;
 
     private final ReplicaSync member;
+    private final ObservedSessions observed = new ObservedSessions();
 
     /** Sessions whose request numbers were discarded by a stop. They must end before a restart. */
     private final Set<String> stoppedSessions = new TreeSet<>();
@@ -370,7 +372,9 @@ public final class LogParticipant {
             case ANOTHER -> beginAgain(now);
             case NEXT -> {
                 try {
-                    apply(member.replica().apply(entry), now);
+                    AppliedEntry applied = member.replica().apply(entry);
+                    observed.applied(entry.time(), applied.events());
+                    apply(applied, now);
                 } catch (UnreadableDataException | DivergedException e) {
                     stop(e, now);
                 }
@@ -408,6 +412,7 @@ public final class LogParticipant {
 
     private void seenOwn(LogEntry entry, List<Reply> replies, long now) {
         if (member.passes(entry.number())) {
+            observed.caughtUp(table());
             claims.switchSource(new ClaimStatusSource.TableClaimStatus(table()), requests.sessions(), now);
         }
         outbox.seen(entry, replies, new LogOutbox.ReplyListener() {
@@ -484,6 +489,14 @@ public final class LogParticipant {
      */
     public List<Claim> waitingWork(LockName name) {
         return table().lock(name).map(requests::unsettledWork).orElse(List.of());
+    }
+
+    /** Returns what this participant knows about a session. One that its owner has closed counts as alive. */
+    public Liveness liveness(String session, long now) {
+        return table().session(session)
+                .map(open ->
+                        observed.wasActive(open) && !chores.isSilent(open, now) ? Liveness.ALIVE : Liveness.UNKNOWN)
+                .orElse(observed.hasExpired(session) ? Liveness.DEAD : Liveness.ALIVE);
     }
 
     /** Returns the progress in catching up with the log. */

@@ -1,9 +1,9 @@
 package io.locker.versioned;
 
+import io.locker.api.Liveness;
 import io.locker.spi.VersionedStore.Item;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -43,7 +43,9 @@ final class SessionWatch {
     private final StoreTime time;
     private final ReentrantLock mutex = new ReentrantLock();
     private final Map<String, Watched> watched = new LinkedHashMap<>();
-    private final Set<String> dead = new LinkedHashSet<>();
+
+    /** The keys of the dead sessions, and whether this client saw each expire. The others may have been closed. */
+    private final Map<String, Boolean> dead = new LinkedHashMap<>();
 
     SessionWatch(StoreClient client, StoreTime time) {
         this.client = client;
@@ -67,7 +69,7 @@ final class SessionWatch {
         // Only a get proves that a session is absent.
         for (String key : unknown) {
             long sentAt = client.time().nanos();
-            client.get(key, deadline).ifPresentOrElse(item -> bury(item, sentAt, deadline), () -> markDead(key));
+            client.get(key, deadline).ifPresentOrElse(item -> bury(item, sentAt, deadline), () -> markDead(key, false));
         }
         return keys.stream().filter(this::isDead).collect(Collectors.toSet());
     }
@@ -77,7 +79,7 @@ final class SessionWatch {
         if (hasExpired(item, sentAt, deadline)
                 && !delete(item, deadline)
                 && client.get(item.key(), deadline).isEmpty()) {
-            markDead(item.key());
+            markDead(item.key(), true);
         }
     }
 
@@ -105,7 +107,7 @@ final class SessionWatch {
     private boolean delete(Item item, Deadline deadline) {
         boolean deleted = client.delete(item.key(), item.version(), deadline);
         if (deleted) {
-            markDead(item.key());
+            markDead(item.key(), true);
         }
         return deleted;
     }
@@ -167,20 +169,36 @@ final class SessionWatch {
     private boolean isDead(String key) {
         mutex.lock();
         try {
-            return dead.contains(key);
+            return dead.containsKey(key);
         } finally {
             mutex.unlock();
         }
     }
 
-    private void markDead(String key) {
+    private void markDead(String key, boolean hasExpired) {
         mutex.lock();
         try {
             watched.remove(key);
-            dead.add(key);
+            dead.merge(key, hasExpired, Boolean::logicalOr);
             if (dead.size() > MAX_WATCHED) {
-                dead.remove(dead.iterator().next());
+                dead.remove(dead.keySet().iterator().next());
             }
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    /** Returns what the checks so far have shown about a session. No I/O. */
+    Liveness liveness(String key) {
+        mutex.lock();
+        try {
+            Watched known = watched.get(key);
+            if (known == null) {
+                return dead.getOrDefault(key, false) ? Liveness.DEAD : Liveness.UNKNOWN;
+            }
+            boolean hasEndTime = time.exists() && known.value.second() != 0;
+            boolean wasRenewed = known.unchangedSince != known.knownSince;
+            return (hasEndTime || wasRenewed) && !hasStoodStill(known) ? Liveness.ALIVE : Liveness.UNKNOWN;
         } finally {
             mutex.unlock();
         }

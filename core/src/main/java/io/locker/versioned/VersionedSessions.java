@@ -1,6 +1,7 @@
 package io.locker.versioned;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.Liveness;
 import io.locker.api.LockException;
 import io.locker.spi.ChangeFeed;
 import io.locker.spi.StoreSessions;
@@ -165,6 +166,11 @@ final class VersionedSessions implements StoreSessions {
             }
         }
         return Optional.of(expired);
+    }
+
+    @Override
+    public Liveness observedLiveness(String session) {
+        return watch.liveness(Keys.ofSession(session));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.locker.nis;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.Liveness;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.StalledHeartbeatDetector;
 import io.locker.nis.rpc.Deadline;
@@ -98,6 +99,11 @@ final class NisSessions implements StoreSessions {
             }
         }
         return dead;
+    }
+
+    @Override
+    public Liveness observedLiveness(String session) {
+        return watch.liveness(session);
     }
 
     @Override

@@ -30,7 +30,7 @@ final class RunCommandHelp implements Callable<Integer> {
     @Nullable
     String wait;
 
-    @Option(names = "--no-wait", description = "Fail at once if the lock is busy.")
+    @Option(names = "--no-wait", description = "Fail if a live client has the lock.")
     boolean noWait;
 
     @Option(

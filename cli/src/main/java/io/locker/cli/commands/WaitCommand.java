@@ -3,16 +3,21 @@ package io.locker.cli.commands;
 import io.locker.Locker;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
+import io.locker.api.Liveness;
 import io.locker.api.LockException;
 import io.locker.api.LockInfo;
+import io.locker.api.LockName;
+import io.locker.api.LockStatus;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.WaitAndRetryPolicy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +56,9 @@ final class WaitCommand implements Callable<Integer> {
             LockInfo info = retryDeadline.retryUntilDeadline(lock::inspect, WaitCommand::pauseUntil);
             while (!info.isFree() && !isKeptUnused(lock, info)) {
                 if (longest != null && System.nanoTime() - start >= longest.toNanos()) {
+                    if (isHeldOnlyByTheDead(locker, lock.name())) {
+                        break;
+                    }
                     throw new CommandException(ExitCode.BUSY, "The lock is still held. " + info.explain());
                 }
                 TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
@@ -58,6 +66,22 @@ final class WaitCommand implements Callable<Integer> {
             }
         }
         return ExitCode.OK;
+    }
+
+    /** May outlast the timeout, because otherwise no series of short waits would ever find a holder dead. */
+    private static boolean isHeldOnlyByTheDead(Locker locker, LockName name) throws InterruptedException {
+        try {
+            if (!locker.expireDeadSessions(List.of(name))) {
+                return false;
+            }
+            LockStatus status = locker.statusOf(List.of(name)).get(0);
+            return Stream.concat(
+                            status.info().holders().stream().map(status::liveness),
+                            status.info().waiters().stream().map(status::liveness))
+                    .allMatch(Liveness.DEAD::equals);
+        } catch (LockException unknown) {
+            return false; // a user may have the right to read locks, but not sessions
+        }
     }
 
     /** Only a recall shows whether a kept lock is in use. */

@@ -18,9 +18,12 @@ import io.locker.cli.support.WaitAndRetryPolicy;
 import io.locker.internal.DaemonThreads;
 import io.locker.ui.jobs.RunPurpose;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -69,7 +72,7 @@ final class LockAcquirer {
             signals.attend();
             Claim claim = options.claim();
             if (Duration.ZERO.equals(claim.longestWait())) {
-                throw conflict(busy);
+                return passDeadHolder(busy);
             }
             refuseToWaitForOneself(busy);
             isInLine = true;
@@ -205,7 +208,41 @@ final class LockAcquirer {
         try {
             return target.acquire(how().waitAtMost(Duration.ZERO));
         } catch (LockTimeoutException late) {
-            throw conflict(late);
+            return passDeadHolder(late);
+        }
+    }
+
+    /** Gives up only if a live client is in the way. On some backends, no later run could pass a dead one either. */
+    private Hold passDeadHolder(LockTimeoutException busy) throws InterruptedException {
+        if (isHeldByEnclosingRun(busy) || !expireDeadSessions()) {
+            throw conflict(busy);
+        }
+        try {
+            return acquireIfFree();
+        } catch (LockTimeoutException stillBusy) {
+            throw conflict(stillBusy);
+        }
+    }
+
+    /** Uses another thread, because this can take a lease, and the main thread must handle signals. */
+    private boolean expireDeadSessions() throws InterruptedException {
+        FutureTask<Boolean> check = new FutureTask<>(target::expireDeadSessions);
+        DaemonThreads.start("locker-liveness", () -> {
+            check.run();
+            events.add(new RunEvent.SessionsChecked());
+        });
+        try {
+            for (RunEvent next = events.take(); !(next instanceof RunEvent.SessionsChecked); next = events.take()) {
+                if (next instanceof Signalled signal) {
+                    SignalListener.endSoon(signal);
+                    throw SignalListener.endedBy(signal);
+                }
+            }
+            return check.get();
+        } catch (ExecutionException e) {
+            throw failure(Objects.requireNonNull(e.getCause()));
+        } finally {
+            check.cancel(true);
         }
     }
 
@@ -227,15 +264,18 @@ final class LockAcquirer {
 
     /** A command under a lock that asks for the same lock would wait for its own end. */
     private void refuseToWaitForOneself(LockTimeoutException busy) {
-        String above = System.getenv("LOCKER_SESSION");
-        if (!options.claim().share().isSemaphore()
-                && above != null
-                && busy.seen().holders().stream()
-                        .anyMatch(holder -> holder.session().equals(above))) {
+        if (isHeldByEnclosingRun(busy)) {
             throw new CommandException(
                     options.care().conflictExitCode(),
                     "The lock is held by an enclosing locker run, so waiting would deadlock. name=" + options.name());
         }
+    }
+
+    private boolean isHeldByEnclosingRun(LockTimeoutException busy) {
+        String above = System.getenv("LOCKER_SESSION");
+        return !options.claim().share().isSemaphore()
+                && busy.seen().holders().stream()
+                        .anyMatch(holder -> holder.session().equals(above));
     }
 
     private RuntimeException failure(Throwable why) {

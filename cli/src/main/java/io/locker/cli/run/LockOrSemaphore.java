@@ -10,6 +10,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockInfo;
 import io.locker.api.LockMode;
 import io.locker.cli.run.RunOptions.Share;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,10 @@ final class LockOrSemaphore {
 
     CompletableFuture<Hold> acquireAsync(AcquireOptions how) {
         return semaphore == null ? lock.acquireAsync(how) : semaphore.acquireAsync(permits, how);
+    }
+
+    boolean expireDeadSessions() throws InterruptedException {
+        return locker.expireDeadSessions(List.of(lock.name()));
     }
 
     LockInfo inspect() {

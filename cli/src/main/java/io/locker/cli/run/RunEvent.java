@@ -38,6 +38,9 @@ sealed interface RunEvent {
      */
     record Seen(LockInfo info) implements RunEvent {}
 
+    /** The check for dead holders and waiters has ended. */
+    record SessionsChecked() implements RunEvent {}
+
     /** The lease is about to end, because it could not be renewed. */
     record InDanger() implements RunEvent {}
 

@@ -31,4 +31,9 @@ final class KafkaCommandTest extends ServerBackendCommandTest {
                 .startsWith("locker: Kafka cannot be reached, or did not respond in time. servers=127.0.0.1:" + port);
         assertThat(locker.err().lines()).hasSize(1);
     }
+
+    @Test
+    void aKilledRunDoesNotStopLaterOnes() {
+        assertPassesKilledRuns();
+    }
 }

@@ -34,4 +34,9 @@ final class RabbitCommandTest extends ServerBackendCommandTest {
                 .doesNotContain("geheim");
         assertThat(locker.err().lines()).hasSize(1);
     }
+
+    @Test
+    void aKilledRunDoesNotStopLaterOnes() {
+        assertPassesKilledRuns();
+    }
 }

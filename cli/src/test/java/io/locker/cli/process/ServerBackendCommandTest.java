@@ -2,11 +2,13 @@ package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,19 @@ abstract class ServerBackendCommandTest extends CommandTest {
         assertThat(holder.exitCode()).isEqualTo(79);
         assertThat(exitCodeOf("wait", "--timeout", "10s", "b")).isZero();
         assertThat(run("--no-wait", "b", "--", "true").exitCode()).isZero();
+    }
+
+    /** Checks that commands that do not wait get past a killed run, although no other client has seen it die. */
+    final void assertPassesKilledRuns() {
+        for (String words :
+                List.of("run --no-wait killed -- true", "run --wait 1s killed -- true", "wait --timeout 0s killed")) {
+            runWithShortLease("killed", "--", "sh", "-c", "echo held; exec sleep 300")
+                    .awaitOut("held")
+                    .kill();
+            Await.letPass(Duration.ofSeconds(7));
+
+            assertThat(exitCodeOf(words.split(" ", -1))).as(words).isZero();
+        }
     }
 
     /** Checks that a job runs once within its period, and again after it. */

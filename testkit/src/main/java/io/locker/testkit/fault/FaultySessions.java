@@ -1,5 +1,6 @@
 package io.locker.testkit.fault;
 
+import io.locker.api.Liveness;
 import io.locker.api.LockName;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreSessions;
@@ -53,6 +54,11 @@ final class FaultySessions implements StoreSessions {
     @Override
     public Optional<Set<String>> findExpired(Set<String> suspects) {
         return gate.pass(CallType.OTHER, () -> inner.findExpired(suspects));
+    }
+
+    @Override
+    public Liveness observedLiveness(String session) {
+        return inner.observedLiveness(session);
     }
 
     @Override
