@@ -60,6 +60,8 @@ final class PerformancePage {
 
     private String textWith(EverydayResults results) throws IOException {
         Map<String, String> parts = new EverydayTables(results).all();
+        // The benchmark prints the comparison with another release, which is no subject for the manual.
+        parts.remove("baseline");
         parts.put(
                 "plot",
                 Comparison.measured(Comparison.WITH_PEERS, results).isEmpty()

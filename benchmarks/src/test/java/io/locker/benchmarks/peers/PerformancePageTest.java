@@ -120,7 +120,11 @@ class PerformancePageTest {
             results.add(LOCKER_ETCD, Scenario.COLD, Figure.CAP_HIT, 1);
         });
 
-        assertThat(text).contains("| `etcd:` / jetcd † | 2.00 |", "| `etcd:` / baseline † | 3.00 | 3.00 | 2.00 |");
+        assertThat(text).contains("| `etcd:` / jetcd † | 2.00 |");
+        assertThat(new EverydayTables(PerformancePage.open(page()).earlierResults())
+                        .all()
+                        .get("baseline"))
+                .contains("| `etcd:` / baseline † | 3.00 | 3.00 | 2.00 |");
     }
 
     @Test

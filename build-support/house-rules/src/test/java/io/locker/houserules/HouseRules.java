@@ -24,6 +24,7 @@ final class HouseRules {
         rules.put("libraries leave applications alone", DependencyRules::librariesLeaveApplicationsAlone);
         rules.put("links resolve", MarkdownRules::linksResolve);
         rules.put("headings make a tree", MarkdownRules::headingsMakeATree);
+        rules.put("backend pages have one template", MarkdownRules::backendPagesHaveOneTemplate);
         rules.put("README begins with code", MarkdownRules::readmeBeginsWithCode);
         rules.put("the track record names its tests", TrackRecordRules::namesItsTests);
         rules.put("every build tests the track record", TrackRecordRules::isTestedByEveryBuild);

@@ -111,6 +111,7 @@ class HouseRulesCanaryTest {
                 arguments("headings make a tree", "a.md", "# A\n\n### B\n", "a.md:3: leaves out a level"),
                 arguments("headings make a tree", "a.md", "# A\n\n## B\n\n## B\n", "a.md:5: says a heading twice"),
                 arguments("headings make a tree", "a.md", "# A\n\n# B\n", "a.md:3: is a second title"),
+                arguments("backend pages have one template", "a.md", "# The `a:` backend\n", "the sections Address"),
                 arguments("README begins with code", "a.md", "", "README.md:1: is missing"),
                 arguments("README begins with code", "README.md", "x\n".repeat(201), "more than 200 lines"),
                 arguments("README begins with code", "README.md", "\n".repeat(25) + "```sh\n```\n", "no code by"),

@@ -6,12 +6,15 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Rules about the documents: where their links lead, how they are divided, and how README begins. */
 final class MarkdownRules {
 
     private static final int README_LINES = 200;
     private static final int FIRST_CODE_BY_LINE = 25;
+    private static final String BACKEND_SECTIONS = "Address;(Set-up;)?Permissions;Conditions;(Failover;)?"
+            + "After a loss of data;(Guards;)?Stored data;Limits and costs;(Errors;)?Versions;";
 
     private MarkdownRules() {}
 
@@ -74,6 +77,22 @@ final class MarkdownRules {
                 breaches.add(repository.breach(document.file(), heading.line(), "says a heading twice"));
             }
         }
+    }
+
+    /** A reader who knows the page of one backend finds each subject in the same place on the others. */
+    static List<String> backendPagesHaveOneTemplate(Repository repository) {
+        return repository.documents().stream()
+                .filter(page -> headingsAt(1, page).matches("The `.*` backend;"))
+                .filter(page -> !headingsAt(2, page).matches(BACKEND_SECTIONS))
+                .map(page -> repository.breach(page.file(), 1, "must have the sections " + BACKEND_SECTIONS))
+                .toList();
+    }
+
+    private static String headingsAt(int level, Markdown page) {
+        return page.headings().stream()
+                .filter(heading -> heading.level() == level)
+                .map(heading -> heading.text() + ";")
+                .collect(Collectors.joining());
     }
 
     /** A reader of README sees code on the first screen and the end before losing heart. */
