@@ -53,14 +53,14 @@ class ArchitectureRulesTest {
     }
 
     @Test
-    void aRoomNobodyKnowsIsSeen() {
+    void anUnlistedPackageIsFound() {
         assertThat(PLANTED.stream().map(RULES::roomOf).distinct())
                 .contains("unlisted")
                 .anyMatch(room -> !room.isEmpty() && !ArchitectureRules.MAY_IMPORT.containsKey(room));
     }
 
     @Test
-    void keptOrderIsNoSin() {
+    void deterministicCodeIsAccepted() {
         assertThat(RULES.machineIsDeterministic()
                         .evaluate(PLANTED)
                         .getFailureReport()

@@ -29,7 +29,7 @@ class ArchitectureTest {
     }
 
     @Test
-    void everyRoomIsInTheTable() {
+    void everyPackageIsInTheTable() {
         Set<String> built = HOUSE.stream()
                 .map(architecture::roomOf)
                 .filter(room -> !room.isEmpty())
@@ -41,7 +41,7 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @MethodSource("rooms")
-    void aRoomLooksOnlyWhereItMay(String room) {
+    void aPackageImportsOnlyWhatTheTableAllows(String room) {
         architecture.looksOnlyWhereItMay(room).check(HOUSE);
     }
 
@@ -51,12 +51,12 @@ class ArchitectureTest {
     }
 
     @Test
-    void theMachineUsesOnlyPlainData() {
+    void theStateMachineUsesOnlyPlainData() {
         architecture.machineUsesOnlyPlainData().check(HOUSE);
     }
 
     @Test
-    void theMachineIsDeterministic() {
+    void theStateMachineIsDeterministic() {
         architecture.machineIsDeterministic().check(HOUSE);
     }
 

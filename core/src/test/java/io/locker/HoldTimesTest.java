@@ -67,7 +67,7 @@ class HoldTimesTest {
     }
 
     @Test
-    void theLeastTimeIsKeptByAHolderThatHasNotLookedAtTheStoreForLong() throws Exception {
+    void theMinimumHoldTimeAppliesLongAfterTheLastRead() throws Exception {
         Hold hold = lock.acquire(AcquireOptions.defaults().holdAtLeast(ofSeconds(30)));
         time.advance(ofSeconds(20));
         hold.release();
@@ -90,7 +90,7 @@ class HoldTimesTest {
     }
 
     @Test
-    void theLeastTimeOutlastsAClientThatClosesDuringTheRelease() throws Exception {
+    void theMinimumHoldTimeOutlastsACloseDuringTheRelease() throws Exception {
         String address = "memory:" + UUID.randomUUID();
         try (Locker other = Locker.open(address, options)) {
             try (Locker first = Locker.open(address, options)) {
@@ -105,7 +105,7 @@ class HoldTimesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"memory:", "memory-log:"})
-    void theLeastTimeOutlastsTheClient(String scheme) throws Exception {
+    void theMinimumHoldTimeOutlastsTheClient(String scheme) throws Exception {
         String address = scheme + UUID.randomUUID();
         LockerOptions patient = LockerOptions.defaults().withLease(ofDays(1)).withRequestTimeout(ofMinutes(5));
         try (Locker first = Locker.open(address, patient)) {

@@ -214,7 +214,7 @@ class NullArgumentsTest {
 
     @Test
     @SuppressWarnings("NullAway") // the mistake that is to be told
-    void inAListAreNamedToo() {
+    void aNullInAListIsNamedToo() {
         try (Locker locker = Locker.open("memory:")) {
             @Nullable String missing = null;
             assertThatThrownBy(() -> locker.all("a", missing))

@@ -153,14 +153,14 @@ class BenchmarksTest {
     }
 
     @Test
-    void aSettingThatNobodyReadsIsRefused() throws Exception {
+    void anUnusedSettingIsRefused() throws Exception {
         assertThat(said(64, "commits", "--round=2"))
                 .startsWith("This benchmark has no such setting. unknown=[round] known=[rounds,")
                 .doesNotContain("\tat ");
     }
 
     @Test
-    void aSettingThatMakesNoSenseIsRefused() throws Exception {
+    void anInvalidSettingIsRefused() throws Exception {
         assertThat(said(64, "crash", "rounds")).startsWith("A setting must have the form --name=value. given=rounds\n");
         assertThat(said(64, "crash", "--rounds=many"))
                 .startsWith("The setting must be a positive integer. rounds=many\n");
@@ -182,7 +182,7 @@ class BenchmarksTest {
                 "idle",
                 "memory"
             })
-    void eachSaysWhichSettingsItHas(String name) throws Exception {
+    void eachBenchmarkListsItsSettings(String name) throws Exception {
         assertThat(said(0, "--help")).contains("\n  " + name + " ");
         assertThat(said(0, name, "--help"))
                 .startsWith(name + ": ")

@@ -21,7 +21,7 @@ final class BackendUnavailableExceptionTest {
     }
 
     @Test
-    void aServerThatIsAwayMayComeBack() {
+    void anUnreachableServerIsATransientFailure() {
         assertThat(mayPass(null)).isTrue();
         assertThat(mayPass(new ConnectException("Connection refused"))).isTrue();
         assertThat(mayPass(handshake("Remote host terminated the handshake", new EOFException())))
@@ -29,7 +29,7 @@ final class BackendUnavailableExceptionTest {
     }
 
     @Test
-    void whatIsWrongStaysWrong() {
+    void aLastingFailureIsNotTransient() {
         assertThat(BackendUnavailableException.lasting("a", null).mayPass()).isFalse();
         assertThat(mayPass(BackendUnavailableException.lasting("a", null))).isFalse();
         assertThat(mayPass(new NotPermittedException("a", null))).isFalse();
@@ -44,7 +44,7 @@ final class BackendUnavailableExceptionTest {
     }
 
     @Test
-    void causesInACircleComeToAnEnd() {
+    void aCycleOfCausesDoesNotHang() {
         Exception one = new IllegalStateException("one");
         one.initCause(new IllegalStateException("other", one));
 

@@ -14,7 +14,7 @@ final class DurationBoundsTest {
     private static final Duration LONGEST_THERE_IS = Duration.ofSeconds(Long.MAX_VALUE);
 
     @Test
-    void whatIsTooLongForTheClockIsRefused() {
+    void aDurationTooLongForTheClockIsRefused() {
         AcquireOptions acquire = AcquireOptions.defaults();
         LockerOptions client = LockerOptions.defaults();
         List<Function<Duration, Object>> all = List.of(

@@ -13,20 +13,20 @@ class LockModeTest {
 
     @ParameterizedTest
     @EnumSource
-    void exclusiveGoesWithNothing(LockMode other) {
+    void exclusiveIsCompatibleWithNoMode(LockMode other) {
         assertThat(EXCLUSIVE.conflictsWith(other)).isTrue();
         assertThat(other.conflictsWith(EXCLUSIVE)).isTrue();
     }
 
     @Test
-    void updateGoesWithReadersOnly() {
+    void updateIsCompatibleOnlyWithShared() {
         assertThat(UPDATE.conflictsWith(UPDATE)).isTrue();
         assertThat(UPDATE.conflictsWith(SHARED)).isFalse();
         assertThat(SHARED.conflictsWith(UPDATE)).isFalse();
     }
 
     @Test
-    void readersGoTogether() {
+    void sharedIsCompatibleWithShared() {
         assertThat(SHARED.conflictsWith(SHARED)).isFalse();
     }
 }

@@ -369,7 +369,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void tellsALossToTheBorrowerWithItsOwnToken() throws Exception {
+    void reportsALossToTheBorrowerWithItsOwnToken() throws Exception {
         Hold earlier = borrow();
         CompletableFuture<Loss> never = earlier.lost();
         earlier.close();

@@ -86,7 +86,7 @@ class WaitingWorkTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"memory", "memory-log"})
-    void isSeenByTheHolderAndSettledByIt(String scheme) throws Exception {
+    void theHolderSeesAndSettlesWaitingWork(String scheme) throws Exception {
         LockClient a = client(scheme, "a");
         Ask holder = new Ask(a, "add 1");
         assertThat(holder.answer()).isInstanceOf(ClaimUpdate.Granted.class);

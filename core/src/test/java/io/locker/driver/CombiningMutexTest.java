@@ -26,7 +26,7 @@ class CombiningMutexTest {
     }
 
     @Test
-    void whoeverPostsIsNotHeldUpByTheOneWhoHasTheGuard() throws Exception {
+    void postingDoesNotWaitForTheOwnerOfTheMutex() throws Exception {
         CountDownLatch inside = new CountDownLatch(1);
         CountDownLatch leave = new CountDownLatch(1);
         List<String> done = new ArrayList<>();
@@ -44,7 +44,7 @@ class CombiningMutexTest {
     }
 
     @Test
-    void whatWasPostedBeforeIsDoneBefore() {
+    void tasksRunInTheOrderInWhichTheyWerePosted() {
         List<Integer> done = new ArrayList<>();
 
         guard.post(() -> done.add(1));
@@ -56,7 +56,7 @@ class CombiningMutexTest {
     }
 
     @Test
-    void nothingOfWhatManyThreadsPostIsLeftUndone() throws Exception {
+    void everyTaskThatManyThreadsPostRuns() throws Exception {
         int[] sum = {0};
         List<Future<?>> posting = new ArrayList<>();
         for (int thread = 0; thread < 4; thread++) {

@@ -75,7 +75,7 @@ final class DeadSessionCleanupTest {
     }
 
     @Test
-    void whoFindsADeadSessionReadsTheWholePage() {
+    void aClientThatFindsADeadSessionReadsTheWholePage() {
         for (LockName name : store.names("", "", 100)) {
             DecodedRecord.of(name, store.read(name), Set.of(), StateMachineLimits.defaults())
                     .written()

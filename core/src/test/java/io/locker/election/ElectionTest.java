@@ -78,7 +78,7 @@ class ElectionTest {
     }
 
     @Test
-    void aLostLeadIsInterruptedByAThreadThatNobodyElseNeeds() throws Exception {
+    void aLostLeadIsInterruptedByADedicatedThread() throws Exception {
         StalledChannel file = new StalledChannel();
         Candidate unused = joinAndBegin("a", leadership -> file.use());
         await("the body uses its file", file.inUse::isDone);
@@ -94,7 +94,7 @@ class ElectionTest {
     }
 
     @Test
-    void aLossIsToldByTheClockWhileTheStoreIsSilent() throws Exception {
+    void theClockRevealsALossWhileTheStoreIsSilent() throws Exception {
         CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
         Candidate candidate = joinAndBegin("a", leadership -> told.complete(leadership.awaitEnd()));
         Leadership leadership = lead(candidate);
@@ -200,7 +200,7 @@ class ElectionTest {
     }
 
     @Test
-    void whatOthersDoWithTheLockIsNoLead() throws Exception {
+    void anOrdinaryHolderOfTheLockIsNotALeader() throws Exception {
         DistributedLock lock = client.lock("billing");
         try (Hold maintenance = lock.acquire()) {
             assertThat(election.leader()).isEmpty();

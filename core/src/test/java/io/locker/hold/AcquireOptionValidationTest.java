@@ -89,12 +89,12 @@ class AcquireOptionValidationTest {
     }
 
     @Test
-    void eachPairIsKeptOrRefused() {
+    void eachPairOfOptionsIsHonouredOrRefused() {
         assertThat(table()).isEqualTo(REFUSED);
     }
 
     @Test
-    void aRefusalNamesWhatStandsAgainstEachOther() {
+    void aRefusalNamesTheConflictingOptions() {
         AcquireOptions options = defaults().maxHold(ofSeconds(5)).holdAtLeast(ofSeconds(10));
 
         assertThatThrownBy(() -> AcquireOptionValidation.check(options, LockOperation.WaitMode.QUEUE))

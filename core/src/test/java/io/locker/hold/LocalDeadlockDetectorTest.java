@@ -46,7 +46,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void whoWouldCloseACircleIsToldItsSteps() throws Exception {
+    void aClaimThatWouldDeadlockIsShownTheCycle() throws Exception {
         Hold a = locker.lock("a").acquire(ONE);
         locker.lock("b").acquire(TWO);
         locker.lock("c").acquire(THREE);
@@ -61,7 +61,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void whoWaitsForItselfIsTold() throws Exception {
+    void anActorThatWaitsForItselfIsADeadlock() throws Exception {
         Hold hold = locker.lock("a").acquire(ONE);
 
         isCircle(() -> locker.lock("a").acquire(ONE), "one waits for a");
@@ -72,7 +72,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void whoeverGaveUpOrLetGoIsInNoCircle() throws Exception {
+    void withdrawnAndReleasedClaimsAreInNoCycle() throws Exception {
         Hold a = locker.lock("a").acquire(ONE);
         Hold b = locker.lock("b").acquire(TWO);
         locker.lock("a").takeTicket(TWO).cancel();
@@ -88,7 +88,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void whoDoesNotExcludeOrHasNoNameIsInNoCircle() throws Exception {
+    void compatibleClaimsAndThoseWithoutAnActorAreInNoCycle() throws Exception {
         locker.lock("a").shared().acquire(ONE);
         locker.lock("a").update().acquire(THREE);
         locker.lock("b").acquire(TWO);
@@ -104,7 +104,7 @@ class LocalDeadlockDetectorTest {
     }
 
     @Test
-    void whoWaitsToBecomeExclusiveMayCloseACircle() throws Exception {
+    void aWaitingUpgradeCanCompleteACycle() throws Exception {
         Hold update = locker.lock("a").update().acquire(ONE);
         Hold reader = locker.lock("a").shared().acquire(TWO);
         Hold b = locker.lock("b").acquire(ONE);

@@ -73,7 +73,7 @@ final class BackendProviderLookupTest {
     }
 
     @Test
-    void aHostWithoutASchemeIsToldToHaveOne() {
+    void aHostWithoutASchemeGetsAHint() {
         assertThatThrownBy(() -> Locker.open("localhost:6379")).hasMessageContaining("] hint=put the scheme before");
     }
 }

@@ -54,7 +54,7 @@ class BatchLingerTest {
     }
 
     @Test
-    void endsWhenAllWhoWereAnsweredAreBack() {
+    void endsWhenAllAnsweredCallersHaveSubmittedAgain() {
         comeMeanwhile = 2;
 
         round(400_000, 3);

@@ -36,12 +36,12 @@ class MergePointTest {
     }
 
     @Test
-    void whoIsAloneGetsHisResult() throws Exception {
+    void aLoneCallerGetsItsResult() throws Exception {
         assertThat(point(lock.client("a"), Shop.open()).submit(3)).isEqualTo(3);
     }
 
     @Test
-    void whatComesWhileABatchIsAppliedGoesTogether() throws Exception {
+    void operationsThatArriveDuringABatchShareTheNext() throws Exception {
         Shop shop = new Shop();
         MergePoint<Integer, Integer> point = point(lock.client("a"), shop);
         CompletableFuture<Integer> first = point.submitAsync(1);
@@ -95,7 +95,7 @@ class MergePointTest {
     }
 
     @Test
-    void whoHasTheTurnDoesTheWorkOfOthers() throws Exception {
+    void theHolderAppliesTheOperationsOfOthers() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();
@@ -168,7 +168,7 @@ class MergePointTest {
     }
 
     @Test
-    void theNextHolderGetsWhatALostOneHadWithTheSameIds() throws Exception {
+    void theNextHolderGetsTheSameOperationsAfterALoss() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> one = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();
@@ -207,7 +207,7 @@ class MergePointTest {
     }
 
     @Test
-    void theWorkerCanRefuseOne() {
+    void theWorkerCanRefuseOneOperation() {
         assertThatThrownBy(() -> point(lock.client("a"), Shop.open()).submit(0))
                 .isInstanceOfSatisfying(
                         OperationFailedException.class,
@@ -215,7 +215,7 @@ class MergePointTest {
     }
 
     @Test
-    void aWorkerThatSettlesNothingIsToldOf() {
+    void anOperationThatTheWorkerDoesNotSettleFails() {
         assertThatThrownBy(() -> point(lock.client("a"), Shop.open()).submit(-1))
                 .isInstanceOf(OperationFailedException.class)
                 .hasMessageContaining("has not settled");
@@ -237,7 +237,7 @@ class MergePointTest {
     }
 
     @Test
-    void limitsAreToldAtOnce() throws Exception {
+    void anExceededLimitIsReportedAtOnce() throws Exception {
         Shop shop = new Shop();
         MergePoint<Integer, Integer> point =
                 lock.client("a").mergePoint(FakeLock.NAME, Shop.NUMBERS.mostWaiting(2), shop);
@@ -273,7 +273,7 @@ class MergePointTest {
     }
 
     @Test
-    void whatIsTooLongIsRefused() {
+    void anOverlongTextIsRefused() {
         MergePoint<String, String> texts = lock.client("a")
                 .mergePoint(FakeLock.NAME, MergeOptions.text().longestResult(3), batch -> batch.settleAll("1234"));
 
@@ -285,7 +285,7 @@ class MergePointTest {
     }
 
     @Test
-    void whatDoesNotFitIntoOneClaimGoesInSeveral() throws Exception {
+    void operationsThatExceedOneClaimAreSentInSeveral() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();
@@ -303,7 +303,7 @@ class MergePointTest {
     }
 
     @Test
-    void aBatchHasNoMoreThanItMay() throws Exception {
+    void aBatchStaysWithinItsMaximumSize() throws Exception {
         Shop shop = new Shop();
         MergePoint<Integer, Integer> point =
                 lock.client("a").mergePoint(FakeLock.NAME, Shop.NUMBERS.largestBatch(4), shop);
@@ -321,7 +321,7 @@ class MergePointTest {
     }
 
     @Test
-    void whoseTimeIsOverIsToldWhatIsKnown() throws Exception {
+    void aTimeoutSaysWhetherTheOutcomeIsKnown() throws Exception {
         Shop shop = new Shop();
         MergePoint<Integer, Integer> point = point(lock.client("a"), shop);
         CompletableFuture<Integer> first = point.submitAsync(1);
@@ -389,7 +389,7 @@ class MergePointTest {
     }
 
     @Test
-    void whoHasTimeWaitsForTheBackendAndWhoHasNoneIsTold() throws Exception {
+    void aCallerWaitsForTheBackendUntilItsTimeout() throws Exception {
         MergePoint<Integer, Integer> point = point(lock.client("a"), Shop.open());
         lock.failures.add(new BackendUnavailableException("It is being restarted.", null));
         assertThatThrownBy(() -> point.submit(1)).isInstanceOf(BackendUnavailableException.class);

@@ -87,7 +87,7 @@ class SingleFlightTest {
     }
 
     @Test
-    void whoTheHolderHasMissedGetsTheResultToo() throws Exception {
+    void aWaiterThatTheHolderMissedGetsTheResultToo() throws Exception {
         lock.resultsMayArrive = new CompletableFuture<>();
         mayEnd.countDown();
         CompletableFuture<String> first = ask(flight(lock.client("a")), this::compute);
@@ -103,7 +103,7 @@ class SingleFlightTest {
     }
 
     @Test
-    void whoAsksLaterHasItComputedAnew() throws Exception {
+    void aLaterCallStartsANewComputation() throws Exception {
         mayEnd.countDown();
         SingleFlight<String> flight = flight(lock.client("a"));
 
@@ -112,7 +112,7 @@ class SingleFlightTest {
     }
 
     @Test
-    void aFailureIsToldToAll() throws Exception {
+    void aFailureReachesAllCallers() throws Exception {
         CompletableFuture<String> one = ask(flight(lock.client("a")), () -> {
             compute();
             throw new IllegalStateException("no data");
@@ -133,7 +133,7 @@ class SingleFlightTest {
     }
 
     @Test
-    void whoLosesPatienceLeavesTheOthersWaiting() throws Exception {
+    void aCallersTimeoutLeavesTheOthersWaiting() throws Exception {
         MergePointRegistry client = lock.client("a");
         CompletableFuture<String> patient = ask(flight(client), this::compute);
         assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();

@@ -323,7 +323,7 @@ class ClaimWithWorkTest {
         }
 
         @Test
-        void whoseHoldWasBrokenSettlesNothing() {
+        void settlesNothingAfterItsHoldWasBroken() {
             bWaits();
             aSettles();
             b.wants(new LockOperation.BreakHolds(new ClaimId("break", 1), "ann", "stuck"));
@@ -353,7 +353,7 @@ class ClaimWithWorkTest {
         }
 
         @Test
-        void whoseTimeIsUpIsToldAResultThatWasGivenMeanwhile() {
+        void aTimedOutClaimGetsAResultThatArrivedMeanwhile() {
             bWaits();
             aSettles();
             a.runs();
@@ -366,7 +366,7 @@ class ClaimWithWorkTest {
 
         /** A request in the inbox would lose against a result that is written by one who has not seen it. */
         @Test
-        void leavesByAWriteThatNoResultCanCross() {
+        void aWithdrawalCannotMissAConcurrentResult() {
             bWaits();
             b.wants(new LockOperation.Withdraw(WAITER));
             BackendRequest leaves = b.asks();
@@ -397,7 +397,7 @@ class ClaimWithWorkTest {
         }
 
         @Test
-        void whosePlaceWasLostIsNotSentAgain() {
+        void aClaimThatTheStoreLostIsNotSentAgain() {
             bWaits();
             store.loseAll();
             b.looks();
@@ -407,7 +407,7 @@ class ClaimWithWorkTest {
         }
 
         @Test
-        void thatMayArriveLateIsNotSentAgain() {
+        void aClaimThatMayArriveLateIsNotSentAgain() {
             a.acquires(HOLDER, "");
             a.runs();
             b.acquires(WAITER, "add 2");
@@ -420,7 +420,7 @@ class ClaimWithWorkTest {
         }
 
         @Test
-        void thatArrivedWithoutAnAnswerWaits() {
+        void aClaimWhoseResponseWasLostKeepsWaiting() {
             a.acquires(HOLDER, "");
             a.runs();
             b.acquires(WAITER, "add 2");
@@ -432,7 +432,7 @@ class ClaimWithWorkTest {
         }
 
         @Test
-        void whoseSessionEndsDoesNotKnowWhetherItsWorkWasDone() {
+        void theOutcomeIsUnknownIfTheSessionEnds() {
             bWaits();
             b.lockClient.sessionEnded("b", new BackendUnavailableException("The session ended.", null));
             b.next();
@@ -441,7 +441,7 @@ class ClaimWithWorkTest {
         }
 
         @Test
-        void thatWasNeverSentKnowsThatItsWorkWasNotDone() {
+        void anUnsentClaimIsKnownNotToBeApplied() {
             b.acquires(WAITER, "add 2");
             b.lockClient.sessionEnded("b", new BackendUnavailableException("The session ended.", null));
             b.next();

@@ -37,7 +37,7 @@ class SessionLifecycleTest {
     }
 
     @Test
-    void whoStoodStillBetweenHeartbeatsWasPaused() {
+    void aPauseBetweenHeartbeatsIsReportedAsAPause() {
         now = keeper.deadline() + 1;
 
         assertThat(keeper.next(now)).isInstanceOf(BackendRequest.CloseSession.class);
@@ -46,7 +46,7 @@ class SessionLifecycleTest {
     }
 
     @Test
-    void whoStoodStillWithAHeartbeatUnderWayWasPaused() {
+    void aPauseDuringAHeartbeatIsReportedAsAPause() {
         beat();
         now = keeper.deadline() + 1;
 
@@ -88,7 +88,7 @@ class SessionLifecycleTest {
     }
 
     @Test
-    void aHeartbeatThatIsNotAnsweredIsTheBackends() {
+    void anUnansweredHeartbeatIsReportedAsAnOutage() {
         beat();
 
         lookUntilTheDeadline();
@@ -98,7 +98,7 @@ class SessionLifecycleTest {
     }
 
     @Test
-    void whoStoodStillAfterAFailureLostItByTheBackend() {
+    void aPauseAfterAFailureIsReportedAsAnOutage() {
         beat();
         keeper.answer(new BackendResponse.Failed(new BackendUnavailableException("The line was cut.", null)), now);
         now = keeper.deadline() + 1;

@@ -88,14 +88,14 @@ class StoreLockClientTest {
     class ANewcomer {
 
         @Test
-        void isLetInOnlyIfNobodyLiesInTheInbox() {
+        void isGrantedOnlyIfTheInboxHasNoClaim() {
             wants(OWN);
 
             assertThat(writes().taken().all()).isTrue();
         }
 
         @Test
-        void whoWouldOnlyQueueIsNotPutIntoADocument() {
+        void aClaimThatMustWaitIsNotWrittenToTheDocument() {
             holds(record(5, OWN));
             lockClient.want(new LockOperation.Release(OWN, 0), now);
             wants(SECOND, LockOperation.WaitMode.QUEUE);
@@ -157,7 +157,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void thatWasGrantedBeforeItCouldHearItsNumberKnowsIt() {
+        void aTicketGrantedBeforeItsNumberWasReportedHasOne() {
             wants(OWN);
             asks();
             isNotAnswered();
@@ -170,7 +170,7 @@ class StoreLockClientTest {
 
         /** Its owner gives the lock back and draws anew: a number that nobody wrote down might be told to two. */
         @Test
-        void thatWasPostedAndGrantedBeforeItWasToldItsNumberHasNone() {
+        void aPostedTicketGrantedBeforeItsNumberWasSeenHasNone() {
             isRefusedAndPosts(record(5, OTHER));
 
             asks();
@@ -203,7 +203,7 @@ class StoreLockClientTest {
 
         /** The answer shows that the next one has left: it must not wait until somebody looks. */
         @Test
-        void goesOnAtOnceIfWhoeverItLetInHasLeft() {
+        void continuesAtOnceIfTheGrantedWaiterHasLeft() {
             wants(OWN);
             asks();
             isAnswered(true, record(5, OWN, LEAVER, OTHER));
@@ -229,7 +229,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void takesWhatTheAnswerUnderWayGrants() {
+        void takesAGrantFromTheResponseInFlight() {
             wants(OWN, LockOperation.WaitMode.QUEUE);
             asks();
             timeIsUp();
@@ -284,7 +284,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void takesWhatALookUnderWayShowsToBeGranted() {
+        void takesAGrantThatAReadInFlightShows() {
             wants(OWN);
             asks();
             isAnswered(false, record(5, OTHER));
@@ -355,7 +355,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void thatWasThereBeforeGoesFirstHoweverLongItTakes() {
+        void anEarlierWaiterGoesFirstHoweverLongItTakes() {
             acquires(OWN);
             joins(SECOND);
             joins(THIRD);
@@ -397,7 +397,7 @@ class StoreLockClientTest {
     class AnUnknownOutcome {
 
         @Test
-        void thatWasAGrantIsToldAsSoonAsItIsSeen() {
+        void aGrantIsReportedAsSoonAsItIsSeen() {
             wants(OWN);
             asks();
             isNotAnswered();
@@ -409,7 +409,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void thatWasAPlaceInTheQueueIsToldAsSoonAsItIsSeen() {
+        void aPlaceInTheQueueIsReportedAsSoonAsItIsSeen() {
             wants(OWN);
             asks();
             isNotAnswered();

@@ -37,7 +37,7 @@ class WorkInDisorderTest {
     private static final long SECOND = 1_000_000_000L;
 
     @Test
-    void isDoneOnceAtMostAndToldAsItWas() {
+    void workIsAppliedAtMostOnceAndReportedTruthfully() {
         Counts all = new Counts();
         for (long seed = 1; seed <= RUNS; seed++) {
             World world = new World(seed, all);

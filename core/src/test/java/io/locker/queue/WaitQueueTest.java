@@ -38,7 +38,7 @@ class WaitQueueTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 60, 70, 500})
-    void knowsWhereEachStandsWhoeverJoinsAndLeaves(int length) {
+    void positionsStayCorrectAsWaitersJoinAndLeave(int length) {
         Random random = new Random(length);
         for (int step = 0; step < 3_000; step++) {
             if (model.isEmpty() || (model.size() < length && random.nextInt(3) > 0)) {
@@ -54,7 +54,7 @@ class WaitQueueTest {
     }
 
     @Test
-    void knowsWhereOneStandsWhoWaitedForLongWhileOthersCameAndWent() {
+    void aLongWaitersPositionStaysCorrectAsOthersComeAndGo() {
         for (int i = 0; i < 100; i++) {
             join();
         }
@@ -79,7 +79,7 @@ class WaitQueueTest {
     }
 
     @Test
-    void isCopiedWithAllThatItKnows() {
+    void aCopyHasTheWholeState() {
         for (int i = 0; i < 200; i++) {
             join();
         }

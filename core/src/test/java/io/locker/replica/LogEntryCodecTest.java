@@ -73,7 +73,7 @@ final class LogEntryCodecTest {
     }
 
     @Test
-    void whatIsUnknownIsRefused() {
+    void unknownContentIsRefused() {
         assertThatThrownBy(() -> LogEntryCodec.decode("hello"))
                 .isInstanceOf(UnreadableDataException.class)
                 .hasMessageContaining("The entry was not written by this version of Locker. begins=hello");

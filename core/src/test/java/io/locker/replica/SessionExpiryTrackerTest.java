@@ -22,17 +22,17 @@ final class SessionExpiryTrackerTest {
     }
 
     @Test
-    void whoWasSilentForItsLeaseIsOverdue() {
+    void aSessionThatWasSilentForItsLeaseIsOverdue() {
         assertThat(overdueAfter(5_000_000, TimeUnit.SECONDS.toNanos(5))).hasSize(1);
     }
 
     @Test
-    void whoWasSilentForLessIsNot() {
+    void aSessionThatWasSilentForLessIsNotOverdue() {
         assertThat(overdueAfter(5_000_000, TimeUnit.SECONDS.toNanos(4))).isEmpty();
     }
 
     @Test
-    void whoAskedForTheLongestLeaseThereIsLives() {
+    void aSessionWithTheMaximumLeaseStaysAlive() {
         assertThat(overdueAfter(Long.MAX_VALUE, TimeUnit.DAYS.toNanos(365))).isEmpty();
     }
 }

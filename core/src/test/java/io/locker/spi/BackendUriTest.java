@@ -22,7 +22,7 @@ final class BackendUriTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"redis://user:secret@host/0", "redis://secret@host/0?password=secret", "redis://s@ecret@host/0"})
-    void whatIsShownHasNoPassword(String address) {
+    void theDisplayedAddressHasNoPassword(String address) {
         assertThat(BackendUri.parse(address)).hasToString("redis://host/0");
     }
 
@@ -36,7 +36,7 @@ final class BackendUriTest {
                 "redis://host?=secret",
                 "redis://host?password=%secret"
             })
-    void whatIsRefusedIsToldWithoutThePassword(String address) {
+    void aRefusalDoesNotShowThePassword(String address) {
         assertThatThrownBy(() -> BackendUri.parse(address))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()
@@ -56,7 +56,7 @@ final class BackendUriTest {
                 "redis:\"//host/0\"",
                 "\u201credis://host/0\u201d"
             })
-    void whatStandsAroundAnAddressIsNoPartOfIt(String address) {
+    void spacesAndQuotesAroundAnAddressAreIgnored(String address) {
         assertThat(BackendUri.parse(address)).isEqualTo(BackendUri.parse("redis://host/0"));
     }
 
@@ -78,7 +78,7 @@ final class BackendUriTest {
                 "rabbitmq://secret@<host>/",
                 "locker://`hostname`"
             })
-    void whatWouldLeadToAPlaceOfItsOwnIsRefused(String address) {
+    void aMistakeThatWouldSelectOtherLocksIsRefused(String address) {
         assertThatThrownBy(() -> BackendUri.parse(address))
                 .isInstanceOf(IllegalArgumentException.class)
                 .message()
@@ -101,7 +101,7 @@ final class BackendUriTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"%", "%zz", "a%2", "%-1", "%u0041"})
-    void anEscapeThatIsNoneIsToldInASentenceThatShowsNothingOfIt(String value) {
+    void anInvalidEscapeIsReportedWithoutQuotingIt(String value) {
         assertThatThrownBy(() -> BackendUri.parse("redis://host?password=" + value))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("A percent sign in an address must precede two hexadecimal digits; write %25 for"

@@ -37,13 +37,13 @@ final class DurationParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "s", "1m30", "1 000", "1,5h", "1.2.3s", "1M", "1s1m", "1s1s", "-1", "PT-1S", "1e3"})
-    void whatIsAmbiguousOrNegativeIsRefused(String text) {
+    void anAmbiguousOrNegativeDurationIsRefused(String text) {
         assertThat(DurationParser.parse(text, TimeUnit.SECONDS)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"9223372036854775808ms", "18446744073709551617", "PT9223372036854775807S"})
-    void whatWouldOverflowIsRefused(String text) {
+    void aDurationThatWouldOverflowIsRefused(String text) {
         assertThat(DurationParser.parse(text, TimeUnit.SECONDS)).isEmpty();
     }
 }

@@ -17,7 +17,7 @@ class HostPortTest {
     }
 
     @Test
-    void aNumberOfIpv6StandsInBrackets() {
+    void anIpv6AddressIsWrittenInBrackets() {
         assertThat(HostPort.parse("[::1]:82", 7)).contains(new HostPort("::1", 82));
         assertThat(HostPort.parse("[::1]", 7)).contains(new HostPort("::1", 7));
         assertThat(new HostPort("::1", 82)).hasToString("[::1]:82");
@@ -47,7 +47,7 @@ class HostPortTest {
                 "[::1]80",
                 "[::1"
             })
-    void anythingElseIsNone(String text) {
+    void anyOtherTextIsNotAHost(String text) {
         assertThat(HostPort.parse(text, 7)).isEmpty();
     }
 
@@ -60,7 +60,7 @@ class HostPortTest {
     }
 
     @Test
-    void aHostOrPortThatIsNoneIsRefused() {
+    void anInvalidHostOrPortIsRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new HostPort("", 1))
                 .withMessageStartingWith("A host must be a host name or an IP address.");
@@ -70,7 +70,7 @@ class HostPortTest {
     }
 
     @Test
-    void anAddressHasHostsEachOnce() {
+    void anAddressListsEachHostOnce() {
         BackendUri uri = BackendUri.parse("redis://user:secret@one,two:7,one");
         assertThat(uri.hosts("one,two:7,one", 5, "redis://one"))
                 .containsExactly(new HostPort("one", 5), new HostPort("two", 7));

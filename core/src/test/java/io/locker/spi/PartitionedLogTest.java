@@ -17,7 +17,7 @@ final class PartitionedLogTest {
 
     /** Programs of different versions must look for a name in the same log; these figures never change. */
     @Test
-    void aNameStaysWhereItIs() {
+    void theMappingOfNamesToPartitionsIsFixed() {
         List<String> names = List.of("a", "orders/42", "stock/größe", "\u65e5\u672c");
 
         assertThat(names.stream().map(name -> PartitionedLog.partitionOf(new LockName(name), 12)))
@@ -35,7 +35,7 @@ final class PartitionedLogTest {
     }
 
     @Test
-    void whatNeedsOneOrderOfAllNamesIsLeftOutWhereThereAreSeveral() {
+    void severalPartitionsLackCapabilitiesThatNeedOneOrder() {
         assertThat(PartitionedLog.of(List.of(LOG)).capabilities()).isEqualTo(LOG.capabilities());
         assertThat(PartitionedLog.of(List.of(LOG, LOG)).capabilities().can())
                 .doesNotContain(Capability.ATOMIC_MULTI, Capability.DEADLOCK_SEARCH)

@@ -67,7 +67,7 @@ class TimeSourceTest {
         }
 
         @Test
-        void isGivenUpByTheClockOfTheMachine() {
+        void timesOutByTheSystemClock() {
             TimeSource time = TimeSource.system();
             long began = time.nanos();
 
@@ -76,7 +76,7 @@ class TimeSourceTest {
         }
 
         @Test
-        void isGivenUpWhenAClockIsTold() {
+        void timesOutWhenATestClockAdvances() {
             VirtualTime time = new VirtualTime();
             CompletableFuture<Boolean> waiting =
                     CompletableFuture.supplyAsync(() -> time.await(LATE, new CompletableFuture<>()));
@@ -112,7 +112,7 @@ class TimeSourceTest {
         }
 
         @Test
-        void isGivenUpAtTheMoment() {
+        void timesOutAtTheDeadline() {
             lock.lock();
 
             assertThat(CompletableFuture.supplyAsync(() -> time.take(time.nanos() + SOON, lock))

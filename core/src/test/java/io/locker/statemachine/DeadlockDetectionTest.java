@@ -62,7 +62,7 @@ class DeadlockDetectionTest {
         }
 
         @Test
-        void whenThreeWaitInARing() {
+        void whenThreeActorsWaitInACycle() {
             table.acquire("x", exclusive("a1"));
             table.acquire("y", exclusive("b1"));
             table.acquire("z", exclusive("c1"));
@@ -147,7 +147,7 @@ class DeadlockDetectionTest {
         }
 
         @Test
-        void whenAClaimOverSeveralLocksIsInTheRing() {
+        void whenAClaimOnSeveralLocksIsInTheCycle() {
             table.acquire("x", exclusive("a1"));
             table.acquireAll(exclusive("b1"), "x", "y");
 
@@ -205,7 +205,7 @@ class DeadlockDetectionTest {
         }
 
         @Test
-        void byOneThatDoesNotWait() {
+        void forAClaimThatDoesNotWait() {
             table.acquire("x", exclusive("a1"));
 
             assertThat(table.tryAcquire("x", exclusive("a2"))).isEqualTo(Reply.BUSY);
@@ -224,7 +224,7 @@ class DeadlockDetectionTest {
         }
 
         @Test
-        void afterTheClaimThatClosedTheRingHasGone() {
+        void afterTheClaimThatClosedTheCycleHasGone() {
             table.acquire("x", exclusive("a1"));
             table.acquire("y", exclusive("b1"));
             table.acquire("y", exclusive("a2"));

@@ -109,7 +109,7 @@ class HoldEndingTest {
         }
 
         @Test
-        void endsAtItsTimeForWhoeverComes() {
+        void endsAtItsTimeWhenTheNextClaimArrives() {
             lock.acquire(exclusive("a1"));
             lock.release("a1", lock.now() + 500);
             lock.passTime(500);
@@ -165,7 +165,7 @@ class HoldEndingTest {
         }
 
         @Test
-        void isToldOnReleaseAndThenForgotten() {
+        void isReportedOnReleaseAndThenForgotten() {
             lock.acquire(exclusive("a1"));
             long token = lock.token("a1");
             lock.breakHolds("ann", "stuck");
@@ -176,7 +176,7 @@ class HoldEndingTest {
         }
 
         @Test
-        void isToldToOneThatWouldConvertOrAttach() {
+        void isReportedOnAConversionOrAttachment() {
             lock.acquire(update("a1"));
             lock.breakHolds("ann", "stuck");
 
@@ -186,7 +186,7 @@ class HoldEndingTest {
         }
 
         @Test
-        void endsAlsoWhatLingersWithoutANote() {
+        void alsoEndsALingeringHoldWithoutANote() {
             lock.acquire(exclusive("a1"));
             lock.release("a1", lock.now() + 500);
             lock.breakHolds("ann", "stuck");

@@ -91,7 +91,7 @@ class InvariantsTest {
         }
 
         @Test
-        void aClaimThatHoldsAndHasBeenTold() {
+        void aClaimThatHoldsAndHasANote() {
             lock.acquire(exclusive("a1"), context);
             lock.note(id("a1"), new Reply.Settled("3"));
             assertBroken("A claim appears twice. claim=a/1");
@@ -107,7 +107,7 @@ class InvariantsTest {
         }
 
         @Test
-        void aNumberThatWasNotDrawn() {
+        void aTicketNumberThatWasNeverIssued() {
             lock.acquire(exclusive("a1"), context);
             lock.queue.add(id("b1"), new Waiter(exclusive("b1"), 2));
             assertBroken("A waiter has a queue number that was never issued.");
@@ -140,7 +140,7 @@ class InvariantsTest {
         }
 
         @Test
-        void anUpgradeOfNobody() {
+        void anUpgradeWithoutAHolder() {
             lock.acquire(shared("b1"), context);
             lock.upgrading = id("a1");
             assertBroken("A claim is waiting for an upgrade without holding the lock.");
@@ -161,7 +161,7 @@ class InvariantsTest {
         }
 
         @Test
-        void anIdleLockThatRemembers() {
+        void anIdleLockThatKeepsState() {
             lock.drawn = 1;
             assertBroken("An idle lock still has a queue number or an attached value.");
         }
@@ -198,7 +198,7 @@ class InvariantsTest {
         }
 
         @Test
-        void aClaimThatIsNowhere() {
+        void aClaimThatNoLockHas() {
             assertBroken(
                     damaged -> damaged.sessions
                             .all()
@@ -218,7 +218,7 @@ class InvariantsTest {
         }
 
         @Test
-        void somethingThatTimeWillChangeAndNobodyScheduled() {
+        void aTimedChangeThatIsNotScheduled() {
             assertBroken(
                     damaged -> at("z").attached = new LockAttachment("x", 1, Long.MAX_VALUE),
                     "The lock's next timed change is not scheduled.");
@@ -235,7 +235,7 @@ class InvariantsTest {
         }
 
         @Test
-        void anOpenGrant() {
+        void aGrantWithoutAToken() {
             assertBroken(
                     damaged -> at("z").holders.replace(grant(exclusive("a2")), new Grant(exclusive("a2"), 0, 0)),
                     "A grant in the table has no token.");

@@ -32,7 +32,7 @@ class LockDocumentCodecTest {
     }
 
     @Test
-    void anExcerptShowsTheFirstOfThoseWhoWait() {
+    void anExcerptShowsTheFirstWaiters() {
         lock.acquire(exclusive("a1"), context);
         lock.acquire(exclusive("b1"), context);
         lock.acquire(exclusive("c1"), context);
@@ -57,7 +57,7 @@ class LockDocumentCodecTest {
     }
 
     @Test
-    void whoIsNamedCanBeChangedInEveryFact() {
+    void theClientsNamedInEachLineCanBeRewritten() {
         String document = """
                 locker 1
                 drawn 9

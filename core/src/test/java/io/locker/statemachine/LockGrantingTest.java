@@ -37,7 +37,7 @@ class LockGrantingTest {
         }
 
         @Test
-        void isGrantedToOneThatDoesNotWait() {
+        void isGrantedToATry() {
             assertThat(lock.tryAcquire(exclusive("a1"))).isInstanceOf(Reply.Granted.class);
         }
 
@@ -72,7 +72,7 @@ class LockGrantingTest {
         }
 
         @Test
-        void isBusyForOneThatDoesNotWait() {
+        void isBusyForATry() {
             lock.acquire(exclusive("a1"));
 
             assertThat(lock.tryAcquire(exclusive("b1"))).isEqualTo(Reply.BUSY);
@@ -259,7 +259,7 @@ class LockGrantingTest {
     class Unknown {
 
         @Test
-        void isTheReleaseOfWhatIsNotHeld() {
+        void isTheReleaseOfAClaimThatDoesNotHold() {
             lock.acquire(exclusive("a1"));
             lock.acquire(exclusive("b1"));
 
@@ -270,7 +270,7 @@ class LockGrantingTest {
         }
 
         @Test
-        void isTheWithdrawalOfWhatIsNotHere() {
+        void isTheWithdrawalOfAnUnknownClaim() {
             assertThat(lock.withdraw("c1")).isEqualTo(Reply.UNKNOWN);
         }
     }

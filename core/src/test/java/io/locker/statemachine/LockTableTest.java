@@ -38,7 +38,7 @@ class LockTableTest {
         }
 
         @Test
-        void areLiftedAndNeverGoBack() {
+        void areRaisedAndNeverGoBack() {
             table.apply(new Command.RaiseTokens(5_000_000));
             table.apply(new Command.RaiseTokens(4_000_000));
             table.acquire("x", exclusive("a1"));
@@ -47,7 +47,7 @@ class LockTableTest {
         }
 
         @Test
-        void areLiftedBeforeWhatFallsDueIsGranted() {
+        void areRaisedBeforeDueGrantsAreMade() {
             table.acquire("x", exclusive("a1"));
             table.acquire("x", exclusive("b1"));
             table.release("a1", 1_000);
@@ -58,7 +58,7 @@ class LockTableTest {
         }
 
         @Test
-        void areNotLiftedBeyondWhatLeavesRoomForGrants() {
+        void areNotRaisedSoFarThatGrantsWouldOverflow() {
             assertThat(table.apply(new Command.RaiseTokens((1L << 52) + 1)))
                     .isEqualTo(new Reply.Refused(
                             Reply.Refusal.LIMIT_REACHED,
@@ -179,7 +179,7 @@ class LockTableTest {
         }
 
         @Test
-        void doesNotHitSomebodyElse() {
+        void sparesAnotherHolder() {
             table.acquire("x", exclusive("a1"));
             long token = table.token("x", "a1");
             table.acquire("x", exclusive("b1"));
@@ -238,7 +238,7 @@ class LockTableTest {
         }
 
         @Test
-        void goesOnBehindAName() {
+        void continuesAfterAGivenName() {
             assertThat(names("a/", "a/1", 1)).containsExactly("a/10");
             assertThat(names("a/", "a/15", 10)).containsExactly("a/2");
             assertThat(names("a/", "a", 10)).containsExactly("a/1", "a/10", "a/2");
@@ -246,7 +246,7 @@ class LockTableTest {
         }
 
         @Test
-        void isAsLongAsIsWanted() {
+        void hasTheRequestedLength() {
             assertThat(names("", "", 2)).containsExactly("a", "a/1");
             assertThat(names("", "", 0)).isEmpty();
         }

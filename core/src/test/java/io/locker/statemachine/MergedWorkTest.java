@@ -17,7 +17,7 @@ class MergedWorkTest {
     class Settling {
 
         @Test
-        void endsTheWaitingOfThoseWhoseWorkIsDone() {
+        void endsTheClaimsWhoseWorkIsDone() {
             lock.acquire(withPayload("a1", "add 1"));
             lock.acquire(withPayload("b1", "add 2"));
             lock.acquire(withPayload("c1", "add 3"));
@@ -135,7 +135,7 @@ class MergedWorkTest {
         }
 
         @Test
-        void isTakenAwayByAnEmptyText() {
+        void isRemovedByAnEmptyText() {
             lock.acquire(exclusive("a1"));
             lock.attach("a1", new LockAttachment("x", 0, 0));
             lock.attach("a1", new LockAttachment("", 0, 0));

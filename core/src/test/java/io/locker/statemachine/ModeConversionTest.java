@@ -135,7 +135,7 @@ class ModeConversionTest {
         }
 
         @Test
-        void isGivenUpByTryingInVain() {
+        void isCancelledByAFailedTry() {
             lock.acquire(update("a1"));
             long token = lock.token("a1");
             lock.acquire(shared("b1"));

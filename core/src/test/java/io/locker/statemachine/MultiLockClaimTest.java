@@ -49,7 +49,7 @@ class MultiLockClaimTest {
     }
 
     @Test
-    void oneOfThemMayBeLetGoAlone() {
+    void oneLockMayBeReleasedAlone() {
         table.acquireAll(exclusive("a1"), "x", "y", "z");
         table.acquire("y", exclusive("b1"));
 
@@ -66,7 +66,7 @@ class MultiLockClaimTest {
     }
 
     @Test
-    void aClaimThatWaitsLetsNothingGo() {
+    void aWaitingClaimCannotReleaseOneLock() {
         table.acquire("y", exclusive("a1"));
         table.acquireAll(exclusive("b1"), "x", "y");
 
@@ -76,7 +76,7 @@ class MultiLockClaimTest {
     }
 
     @Test
-    void oneThatGivesUpLetsTheNextPass() {
+    void aWithdrawnClaimLetsTheNextPass() {
         table.acquire("y", exclusive("a1"));
         table.acquireAll(exclusive("b1"), "x", "y");
         table.acquire("x", exclusive("c1"));
@@ -128,7 +128,7 @@ class MultiLockClaimTest {
     }
 
     @Test
-    void oneThatDoesNotWaitTakesAllOrNothing() {
+    void aTryTakesAllLocksOrNone() {
         table.acquire("y", exclusive("a1"));
 
         assertThat(table.tryAcquireAll(exclusive("b1"), "x", "y")).isEqualTo(Reply.BUSY);

@@ -27,7 +27,7 @@ class OpenSessionsTest {
     class Lifetime {
 
         @Test
-        void showsWhoIsThere() {
+        void listsTheOpenSessions() {
             table.apply(new Command.OpenSession("a", "web-1", 5_000));
             table.acquire("x", exclusive("a1"));
 
@@ -68,7 +68,7 @@ class OpenSessionsTest {
         }
 
         @Test
-        void everyRequestIsASignOfLife() {
+        void everyRequestCountsAsAHeartbeat() {
             table.open("a");
             long before = beatOf("a");
             table.acquire("x", exclusive("a1"));
@@ -78,7 +78,7 @@ class OpenSessionsTest {
         }
 
         @Test
-        void aBeatOfADeadSessionIsUnknown() {
+        void aHeartbeatOfADeadSessionIsUnknown() {
             assertThat(table.apply(new Command.Heartbeat("a"))).isEqualTo(Reply.UNKNOWN);
         }
     }
@@ -87,7 +87,7 @@ class OpenSessionsTest {
     class Expiry {
 
         @Test
-        void endsASessionThatGaveNoSignOfLife() {
+        void endsASilentSession() {
             table.open("a", "b");
             table.acquire("x", exclusive("a1"));
             table.acquire("x", exclusive("b1"));
@@ -99,7 +99,7 @@ class OpenSessionsTest {
         }
 
         @Test
-        void isVoidAfterASignOfLife() {
+        void hasNoEffectAfterAHeartbeat() {
             table.open("a");
             long beat = beatOf("a");
             table.apply(new Command.Heartbeat("a"));
@@ -145,7 +145,7 @@ class OpenSessionsTest {
         }
 
         @Test
-        void toldToWaitAreToldHowTheyStandNow() {
+        void aRepeatedAcquireGetsItsCurrentStatus() {
             table.open("a", "b");
             table.acquire("x", exclusive("b1"));
             RequestId request = new RequestId("a", 1, 0);

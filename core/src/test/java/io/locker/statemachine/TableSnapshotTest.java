@@ -135,7 +135,7 @@ class TableSnapshotTest {
         }
 
         @Test
-        void givesATableThatGoesOnAlike() {
+        void givesATableThatBehavesTheSame() {
             fill();
             LockTable restored = table.restored();
 

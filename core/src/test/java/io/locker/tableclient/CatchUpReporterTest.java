@@ -16,7 +16,7 @@ final class CatchUpReporterTest {
     }
 
     @Test
-    void theSpeedCountsFromWhereItBegan() {
+    void theRateCountsFromTheStartOfTheCatchUp() {
         assertThat(catchUp.report(at(990_000), 5 * SECOND)).isNull();
         assertThat(catchUp.report(at(991_000), 6 * SECOND)).isNull();
 
@@ -26,7 +26,7 @@ final class CatchUpReporterTest {
     }
 
     @Test
-    void nothingIsToldWhenItTakesPart() {
+    void nothingIsReportedOnceTheParticipantServes() {
         assertThat(catchUp.report(at(1), 0)).isNull();
         assertThat(catchUp.report(new Progress(Phase.SERVING, 1_000_000, 0), 9 * SECOND))
                 .isNull();

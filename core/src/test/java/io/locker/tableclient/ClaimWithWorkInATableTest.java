@@ -88,7 +88,7 @@ final class ClaimWithWorkInATableTest {
         }
 
         @Test
-        void whoeverIsHandedTheLockDoesNotHearTheAnswerToTheOneBefore() {
+        void theNextLocalHolderDoesNotGetItsPredecessorsReply() {
             a.open("a1");
             ClaimId heir = new ClaimId("a1", 101);
             a.participant.want(LOCK, acquire(HOLDER, ""), log.now);
@@ -117,7 +117,7 @@ final class ClaimWithWorkInATableTest {
         }
 
         @Test
-        void whoeverIsSettledWhileItLeavesHearsTheResult() {
+        void aClaimSettledDuringItsWithdrawalGetsTheResult() {
             bWaits();
             b.deaf = true;
             a.participant.want(LOCK, SETTLES, log.now);
@@ -249,7 +249,7 @@ final class ClaimWithWorkInATableTest {
         }
 
         @Test
-        void aSettlementWithoutAnAnswerIsRepeatedAndTakesOnce() {
+        void anUnansweredSettlementIsResentAndAppliedOnce() {
             bWaits();
             a.deaf = true;
             wants(a, SETTLES);
@@ -265,7 +265,7 @@ final class ClaimWithWorkInATableTest {
         }
 
         @Test
-        void aResultIsToldWhenTheSessionIsResumed() {
+        void aResultIsDeliveredWhenTheSessionIsResumed() {
             bWaits();
             b.disconnect();
             wants(a, SETTLES);
@@ -276,7 +276,7 @@ final class ClaimWithWorkInATableTest {
         }
 
         @Test
-        void aResultIsToldInTheAnswerToARepeatedAcquire() {
+        void aResultIsDeliveredInTheReplyToARepeatedAcquire() {
             a.open("a1");
             b.open("b1");
             wants(a, acquire(HOLDER, ""));
@@ -292,7 +292,7 @@ final class ClaimWithWorkInATableTest {
         }
 
         @Test
-        void whoeverIsSettledWhileItLeavesHearsTheResult() {
+        void aClaimSettledDuringItsWithdrawalGetsTheResult() {
             bWaits();
             b.deaf = true;
             wants(a, SETTLES);

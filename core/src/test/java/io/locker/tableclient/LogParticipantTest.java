@@ -53,7 +53,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void whatComesUpDuringAnAppendGoesIntoOneEntry() {
+        void requestsDuringAnAppendShareTheNextEntry() {
             open();
             int before = log.entries.size();
             a.acquire("a1");
@@ -65,7 +65,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void anAppendWithUnknownOutcomeIsSentAgainAndTakesOnce() {
+        void anAppendWithAnUnknownOutcomeIsResentAndAppliedOnce() {
             open();
             a.unknown = 1;
             a.deaf = true;
@@ -83,7 +83,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void whatFallsDueIsToldAlsoWhereAnEntrySaysNothing() {
+        void anEmptyEntryAlsoReportsChangesThatAreDue() {
             open();
             ClaimId lingering = a.acquire("a1");
             log.settle();
@@ -119,7 +119,7 @@ final class LogParticipantTest {
     class Sessions {
 
         @Test
-        void aSilentSessionIsEndedByWhoeverSawNothingOfIt() {
+        void aParticipantEndsASessionThatStaysSilent() {
             open();
             ClaimId claim = a.acquire("a1");
             log.settle();
@@ -136,7 +136,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void aVerdictIsVoidWhenTheSessionHasGivenASignOfLifeMeanwhile() {
+        void anExpiryHasNoEffectAfterAHeartbeat() {
             open();
             long beat = b.participant
                     .table()
@@ -151,7 +151,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void aBeatOfADeadSessionFails() {
+        void aHeartbeatOfADeadSessionFails() {
             open();
             long beat = b.participant
                     .table()
@@ -165,7 +165,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void oneVerdictIsEnough() {
+        void oneExpiryEntryIsEnough() {
             open();
             Participant c = log.join("c");
             c.open("c1");
@@ -287,7 +287,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void whoHasAnotherDigestTakesNoPartAnyMore() {
+        void aParticipantWithADifferentDigestStops() {
             open();
             ClaimId claim = a.acquire("a1");
             manyEntries();
@@ -308,7 +308,7 @@ final class LogParticipantTest {
     class Versions {
 
         @Test
-        void whoDoesNotKnowAnEntryStopsLoudly() {
+        void anUnknownEntryStopsTheParticipantWithAnError() {
             open();
             ClaimId claim = a.acquire("a1");
             log.settle();
@@ -331,7 +331,7 @@ final class LogParticipantTest {
     class Losses {
 
         @Test
-        void whoFollowsAnewAndFindsTheSameEntryGoesOn() {
+        void aParticipantThatFindsItsLastEntryAgainContinues() {
             open();
             ClaimId claim = a.acquire("a1");
             log.settle();
@@ -345,7 +345,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void whoIsToldThatItsEntryStandsWhereAnotherWasAppliedBeginsAgain() {
+        void anAppendAtAnAppliedIndexRestartsTheParticipant() {
             open();
             ClaimId claim = a.acquire("a1");
             log.settle();
@@ -362,7 +362,7 @@ final class LogParticipantTest {
 
         /** Nobody else writes, so that nothing but the participant itself can show how long the log is now. */
         @Test
-        void whoCatchesUpWithWhatTheLogLosesMeanwhileBeginsAgain() {
+        void aLossOfEntriesDuringCatchUpRestartsTheParticipant() {
             open();
             log.all.remove(b);
             a.deaf = true;
@@ -378,7 +378,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void aLogThatWasMadeAnewEndsAllThatWasHeld() {
+        void aRecreatedLogEndsAllHolds() {
             open();
             ClaimId claim = a.acquire("a1");
             log.settle();
@@ -395,7 +395,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void whoFindsAnotherEntryBeginsAgainAndLosesWhatTheLogLost() {
+        void aReplacedEntryCausesARestartAndEndsLostHolds() {
             open();
             int before = log.entries.size();
             ClaimId claim = a.acquire("a1");

@@ -41,7 +41,7 @@ final class ServiceClientTest {
     class Requests {
 
         @Test
-        void aGrantCountsWhenTheServiceHasSaidIt() {
+        void aGrantCountsOnceTheServiceReportsIt() {
             open();
             a.deaf = true;
             ClaimId claim = a.acquire("a1");
@@ -56,7 +56,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void whoWaitsIsToldItsNumberAndThenItsGrant() {
+        void aWaiterGetsItsNumberAndThenItsGrant() {
             open();
             ClaimId first = a.acquire("a1");
             service.settle();
@@ -90,7 +90,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void whatCannotBeDoneNowIsSentAgainAfterAPause() {
+        void aTransientFailureIsRetriedAfterAPause() {
             open();
             a.answersOtherwise.put(Command.Acquire.class, id -> new Failed(id, later));
             ClaimId claim = a.acquire("a1");
@@ -104,7 +104,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void whatCannotBeDoneThreeTimesIsGivenUpAndTakenBack() {
+        void aClaimIsWithdrawnAfterThreeFailures() {
             open();
             a.answersOtherwise.put(Command.Acquire.class, id -> new Failed(id, later));
             ClaimId claim = a.acquire("a1");
@@ -137,7 +137,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void aWithdrawalThatOvertookItsClaimIsMadeAnew() {
+        void aWithdrawalThatOvertookItsClaimIsRepeated() {
             ClaimId claim = withdrawBeforeHearingOfARefusal();
             service.settle();
             a.disconnect();
@@ -149,7 +149,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void whatIsNotPermittedFailsAtOnceAndLeavesNothing() {
+        void aDeniedRequestFailsAtOnceAndLeavesNothing() {
             open();
             NotPermittedException why = new NotPermittedException("Not for you.", null);
             a.answersOtherwise.put(Command.Acquire.class, id -> new Failed(id, why));
@@ -175,7 +175,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void whatMayHaveBeenTakenIsTakenBackWhenTheServiceIsThereAgain() {
+        void anUncertainClaimIsWithdrawnWhenTheServiceReturns() {
             open();
             a.deaf = true;
             ClaimId claim = a.acquire("a1");
@@ -214,7 +214,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void whoStandsInLineBehindAnotherIsHandedTheLockWithoutTheService() {
+        void aLocalHandOverNeedsNoRequest() {
             open();
             ClaimId first = a.acquire("a1", LockOperation.WaitMode.QUEUE, List.of());
             ClaimId second = a.acquire("a1", LockOperation.WaitMode.QUEUE, List.of());
@@ -248,7 +248,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void areOpenedForWhoWillAskSoon() {
+        void canBeOpenedAheadOfTheFirstCall() {
             a.serviceClient.join();
             service.settle();
 
@@ -298,7 +298,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void areOpenedAgainForWhoOnlyWaits() {
+        void areReopenedForAWaitingClaim() {
             open();
             a.acquire("a1");
             service.settle();
@@ -335,7 +335,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void hitsWhoWasSeen() {
+        void endsTheHoldThatWasInspected() {
             open();
             ClaimId claim = a.acquire("a1");
             service.settle();
@@ -367,7 +367,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void isDoneWhereNobodyHolds() {
+        void completesOnAFreeLock() {
             open();
             breakHolds();
             service.settle();
@@ -377,7 +377,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void doesNotHitTheNextWhenItIsRepeated() {
+        void sparesTheNextHolderWhenItIsRepeated() {
             open();
             ClaimId first = a.acquire("a1");
             ClaimId second = a.acquire("a1");
@@ -444,7 +444,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void anOpeningThatMayHaveBeenDoneIsToldAsUnknown() {
+        void anUnansweredOpeningHasAnUnknownOutcome() {
             a.deaf = true;
             a.serviceClient.ask(new BackendRequest.OpenSession(new NewSession("a1", LEASE, "")));
             service.settle();
@@ -459,7 +459,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void sayHowFarAClaimIsBehindAlsoWhereTheQueueIsNotShownWhole() {
+        void giveAPositionEvenIfTheQueueIsTruncated() {
             open();
             a.acquire("a1");
             List<ClaimId> waiting = new ArrayList<>();

@@ -36,7 +36,7 @@ final class SessionResumptionTest {
     }
 
     @Test
-    void comesBeforeAnythingElseThatIsSaidOnANewConnection() {
+    void precedesAllOtherCallsOnANewConnection() {
         open();
         ClaimId claim = a.acquire("a1");
         service.settle();
@@ -54,7 +54,7 @@ final class SessionResumptionTest {
     }
 
     @Test
-    void repeatsAReleaseThatWasOnlyAcceptedAndTellsItOnce() {
+    void repeatsAnAcceptedReleaseAndReportsItOnce() {
         open();
         ClaimId claim = a.acquire("a1");
         service.settle();
@@ -72,7 +72,7 @@ final class SessionResumptionTest {
     }
 
     @Test
-    void tellsAGrantThatWasMadeMeanwhile() {
+    void reportsAGrantThatWasMadeMeanwhile() {
         open();
         ClaimId first = a.acquire("a1");
         service.settle();
@@ -87,7 +87,7 @@ final class SessionResumptionTest {
     }
 
     @Test
-    void tellsThatAHoldIsGone() {
+    void reportsALostHold() {
         open();
         ClaimId claim = a.acquire("a1");
         service.settle();
@@ -118,7 +118,7 @@ final class SessionResumptionTest {
     }
 
     @Test
-    void takesBackWhatNobodyHereKnows() {
+    void withdrawsClaimsThatTheClientDoesNotKnow() {
         open();
         a.acquire("a1");
         service.settle();

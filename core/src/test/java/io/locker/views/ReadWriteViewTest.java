@@ -54,7 +54,7 @@ class ReadWriteViewTest {
     }
 
     @Test
-    void bothSidesTellOfALoss() {
+    void bothLocksReportALoss() {
         view.writeLock().lock();
         view.readLock().lock();
         lock.breakHolds("test");

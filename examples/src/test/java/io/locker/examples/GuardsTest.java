@@ -130,7 +130,7 @@ class GuardsTest {
     }
 
     @Test
-    void aServiceRefusesRequestsOfTheLate() throws Exception {
+    void aServiceRefusesALateHoldersRequests() throws Exception {
         try (GuardedHttpService service = new GuardedHttpService()) {
             assertRefusesTheLate(
                     "orders/42",

@@ -22,7 +22,7 @@ class KindsOfLocksTest {
     }
 
     @Test
-    void readersStandBesideEachOther() throws Exception {
+    void readersHoldTogether() throws Exception {
         try (Hold reader = other.lock("catalogue").shared().acquire()) {
             sharing.read(hold -> {
                 assertThat(reader.isValid()).isTrue();
@@ -34,7 +34,7 @@ class KindsOfLocksTest {
     }
 
     @Test
-    void theOneThatMayWriteBecomesAWriter() throws Exception {
+    void anUpdateHoldIsUpgraded() throws Exception {
         sharing.readAndPerhapsChange(() -> true, hold -> {
             assertThat(hold.mode()).isEqualTo(LockMode.EXCLUSIVE);
             assertThat(other.lock("catalogue").shared().tryAcquire()).isEmpty();
@@ -45,7 +45,7 @@ class KindsOfLocksTest {
     }
 
     @Test
-    void twoOfFourLeaveTwo() throws Exception {
+    void takingTwoOfFourPermitsLeavesTwo() throws Exception {
         sharing.render(hold -> {
             assertThat(hold.isValid()).isTrue();
             assertThat(other.semaphore("gpu", 4).tryAcquire(3)).isEmpty();
@@ -71,7 +71,7 @@ class KindsOfLocksTest {
     }
 
     @Test
-    void theFirstNumberIsCalledAtOnce() throws Exception {
+    void theFirstTicketIsGrantedAtOnce() throws Exception {
         sharing.takeTurn(
                 (number, position) -> {
                     assertThat(number).isEqualTo(1);

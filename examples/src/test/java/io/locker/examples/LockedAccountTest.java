@@ -128,7 +128,7 @@ class LockedAccountTest {
     }
 
     @Test
-    void whoLosesTheLockInBetweenChangesNothing() throws Exception {
+    void aHolderThatLosesTheLockChangesNothing() throws Exception {
         LockedAccount account = new LockedAccount(DATABASE, lock);
         try (Connection other = DATABASE.getConnection();
                 Statement statement = other.createStatement()) {

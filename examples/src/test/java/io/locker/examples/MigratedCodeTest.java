@@ -22,7 +22,7 @@ class MigratedCodeTest {
     }
 
     @Test
-    void whoWaitsTooLongIsTold() throws Exception {
+    void aTimeoutIsReported() throws Exception {
         try (Hold hold = testStore.client().lock("orders/42").acquire()) {
             assertThat(moved.withinTwoSeconds(late -> {})).isFalse();
             assertThat(hold.isValid()).isTrue();
@@ -32,7 +32,7 @@ class MigratedCodeTest {
     }
 
     @Test
-    void whatWasDoneAfterTheLossIsNoSuccess() {
+    void workAfterALossIsNotReportedAsASuccess() {
         DistributedLock lock = testStore.client().lock("orders/42");
 
         assertThatThrownBy(() -> moved.withinTwoSeconds(hold -> {

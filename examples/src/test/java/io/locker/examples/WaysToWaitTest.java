@@ -59,14 +59,14 @@ class WaysToWaitTest {
     }
 
     @Test
-    void lookingFindsAFreeLock() throws Exception {
+    void pollingFindsAFreeLock() throws Exception {
         try (Hold hold = WaysToWait.byLooking(mine)) {
             assertThat(hold.isValid()).isTrue();
         }
     }
 
     @Test
-    void whoIsNoLongerInterestedLeavesTheQueue() throws Exception {
+    void aCancelledWaiterLeavesTheQueue() throws Exception {
         CountDownLatch noLonger = new CountDownLatch(1);
         noLonger.countDown();
         try (Hold hold = theirs.acquire()) {

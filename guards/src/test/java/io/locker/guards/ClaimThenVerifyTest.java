@@ -92,7 +92,7 @@ class ClaimThenVerifyTest {
 
     @Test
     @DetectsKnownFault({"A2", "A10"})
-    void whoClaimsLateDoesNotWriteAndTheHolderGoesOn() throws Exception {
+    void aLateClaimerCannotWriteAndTheHolderContinues() throws Exception {
         DistributedLock lock = lockOfADeafClient();
         DistributedLock next = lockOfADeafClient();
         Hold early = lock.acquire();
@@ -113,7 +113,7 @@ class ClaimThenVerifyTest {
     }
 
     @Test
-    void whoHasLostTheLockAndKnowsItDoesNotEvenClaim() throws Exception {
+    void aHolderThatKnowsOfItsLossDoesNotClaim() throws Exception {
         DistributedLock lock = lockOfADeafClient();
         Hold hold = lock.acquire();
         hold.release();
@@ -135,7 +135,7 @@ class ClaimThenVerifyTest {
     }
 
     @Test
-    void whoIsShutOutForEverIsToldSo() throws Exception {
+    void aWriterThatKeepsLosingItsClaimGetsAnError() throws Exception {
         DistributedLock lock = lockOfADeafClient();
         try (Hold hold = lock.acquire();
                 ClaimThenVerify<Integer> writer = writer(lock, hold)) {

@@ -36,7 +36,7 @@ class GuardPackagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"jdbc", "redis", "http", "file"})
-    void aRoomSeesNoOther(String room) {
+    void noGuardPackageDependsOnAnother(String room) {
         classes()
                 .that()
                 .resideInAPackage(ROOT + "." + room + "..")
@@ -56,7 +56,7 @@ class GuardPackagesTest {
     }
 
     @Test
-    void theRoomAboveSeesNoneBelow() {
+    void theRootPackageDependsOnNoSubpackage() {
         classes()
                 .that()
                 .resideInAPackage(ROOT)

@@ -51,7 +51,7 @@ class MemoryTokensTest {
     }
 
     @Test
-    void thoseWithEqualTokensAreInsideTogether() throws Exception {
+    void requestsWithEqualTokensRunTogether() throws Exception {
         try (Stay one = enter("a", 5);
                 Stay two = enter("a", 5)) {
             assertThat(one).isNotSameAs(two);
@@ -78,7 +78,7 @@ class MemoryTokensTest {
     }
 
     @Test
-    void whoWaitsIsRefusedWhenAStillLaterComes() throws Exception {
+    void aWaiterIsRefusedWhenAGreaterTokenArrives() throws Exception {
         Stay inside = enter("a", 5);
         Future<Stay> six = threads.submit(() -> enter("a", 6));
         Await.until("six waits", () -> refused(5));
@@ -103,7 +103,7 @@ class MemoryTokensTest {
     }
 
     @Test
-    void whoWaitsTooLongIsToldSo() throws Exception {
+    void aWaitThatTakesTooLongTimesOut() throws Exception {
         try (Stay inside = enter("a", 5)) {
             assertThat(inside).isNotNull();
             Offer later = new Offer("a", new FencingToken(6));
@@ -114,7 +114,7 @@ class MemoryTokensTest {
     }
 
     @Test
-    void whoIsInterruptedDoesNotEnter() throws Exception {
+    void anInterruptedWaiterDoesNotEnter() throws Exception {
         try (Stay inside = enter("a", 5)) {
             assertThat(inside).isNotNull();
             Thread.currentThread().interrupt();
@@ -125,7 +125,7 @@ class MemoryTokensTest {
 
     @Test
     @DetectsKnownFault({"H1", "U8"})
-    void whatIsForgottenStillRefusesOlderTokens() throws Exception {
+    void aForgottenResourceStillRefusesOlderTokens() throws Exception {
         for (int i = 1; i <= 100; i++) {
             enter("many/" + i, i).close();
         }
@@ -139,7 +139,7 @@ class MemoryTokensTest {
     }
 
     @Test
-    void whereSomebodyIsInsideNothingIsForgotten() throws Exception {
+    void aResourceInUseIsNotForgotten() throws Exception {
         try (Stay inside = enter("a", 5)) {
             assertThat(inside).isNotNull();
             for (int i = 1; i <= 10; i++) {
@@ -152,7 +152,7 @@ class MemoryTokensTest {
 
     @Test
     @DetectsKnownFault("A10")
-    void inACrowdNoEarlierTokenIsInsideAfterALater() throws Exception {
+    void underLoadNoEarlierTokenEntersAfterALaterOne() throws Exception {
         TokenStoreStress.Outcome outcome = TokenStoreStress.of(tokens, 2_000);
 
         assertThat(outcome.tooLate()).isZero();
@@ -161,7 +161,7 @@ class MemoryTokensTest {
 
     /** The crowd must be able to tell: these are the mistakes that people make. */
     @Test
-    void inACrowdAStoreThatOnlyComparesIsFoundOut() throws Exception {
+    void theLoadTestCatchesAStoreThatOnlyCompares() throws Exception {
         AtomicLong greatest = new AtomicLong();
         TokenStore lettingIn = (offer, atMost) -> {
             long token = offer.token().value();
@@ -176,7 +176,7 @@ class MemoryTokensTest {
     }
 
     @Test
-    void inACrowdAStoreThatComparesAsDoublesIsFoundOut() throws Exception {
+    void theLoadTestCatchesAStoreThatComparesDoubles() throws Exception {
         TokenStore rounding = (offer, atMost) -> tokens.enter(
                 new Offer(offer.resource(), new FencingToken((long)
                         (double) offer.token().value())),
@@ -186,7 +186,7 @@ class MemoryTokensTest {
     }
 
     @Test
-    void anEmptyMemoryIsRefused() {
+    void aCapacityOfZeroIsRefused() {
         assertThatThrownBy(() -> new MemoryTokens(0)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -79,7 +79,7 @@ public abstract class LogContract {
     }
 
     @Test
-    void aFollowerGetsWhatIsThereAndWhatComes() {
+    void aFollowerGetsExistingAndNewEntries() {
         long first = log.append("a");
         RecordingLogFollower recorder = new RecordingLogFollower();
         try (Subscription subscription = log.follow(first, recorder)) {
@@ -185,7 +185,7 @@ public abstract class LogContract {
     }
 
     @Test
-    void whoFollowsAnewGetsTheSameEntryAgain() {
+    void aNewSubscriptionGetsTheSameEntryAgain() {
         long first = log.append("a");
         log.append("b");
         RecordingLogFollower once = new RecordingLogFollower();
@@ -262,7 +262,7 @@ public abstract class LogContract {
     }
 
     @Test
-    void anIndexOfBeforeTheLogIsRefused() {
+    void anIndexBeforeTheLogIsRefused() {
         log.append("a");
         assertThatThrownBy(() -> log.follow(0, new RecordingLogFollower()))
                 .isInstanceOf(BackendUnavailableException.class);

@@ -140,7 +140,7 @@ public abstract class ServiceContract {
     class Answers {
 
         @Test
-        void aGrantComesWithWhatElseThereIsToKnow() {
+        void aGrantComesWithTheDetailsOfItsLock() {
             String session = a.open(LEASE);
             Command acquire = ManualServiceClient.acquire(session, 1, name);
 
@@ -155,7 +155,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void aGrantThatIsAnsweredIsNotToldTwice() {
+        void aGrantInAReplyIsNotAlsoSentAsAnEvent() {
             String session = a.open(LEASE);
             a.carry(ManualServiceClient.acquire(session, 1, name));
 
@@ -163,7 +163,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void whoWaitsIsToldItsGrant() {
+        void aWaiterIsNotifiedOfItsGrant() {
             String first = a.open(LEASE);
             String second = b.open(LEASE);
             long token = token(a.carry(ManualServiceClient.acquire(first, 1, name)));
@@ -196,7 +196,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void whatTheTableRefusesIsAnAnswer() {
+        void aRefusalByTheTableIsANormalReply() {
             Reply reply = a.carry(ManualServiceClient.acquire(ManualServiceClient.newSession(), 1, name));
 
             assertThat(reply)
@@ -206,7 +206,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void whatIsNoBusinessOfClientsIsRefused() {
+        void aCommandReservedForTheServiceIsRefused() {
             String session = a.open(LEASE);
             List<Command> commands = List.of(
                     new Command.ExpireSession(session, 0, 0),
@@ -240,7 +240,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void whatFallsDueIsTold() {
+        void aTimedChangeIsReported() {
             String first = a.open(LEASE);
             String second = b.open(LEASE);
             a.carry(ManualServiceClient.acquire(first, 1, name));
@@ -279,7 +279,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void aLateCopyOfWhatTheClientIsDoneWithIsRefused() {
+        void aLateCopyOfAnAcknowledgedRequestIsRefused() {
             String session = a.open(LEASE);
             Command acquire = ManualServiceClient.acquire(session, 1, name);
             a.carry(acquire);
@@ -293,7 +293,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void whatWasQueuedAndIsAskedForAgainSaysHowItStands() {
+        void aRepeatedAcquireGetsItsCurrentStatus() {
             String first = b.open(LEASE);
             b.carry(ManualServiceClient.acquire(first, 1, name));
             String second = a.open(LEASE);
@@ -360,7 +360,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void whatWasAnsweredIsSeenByAll() {
+        void anAnsweredCommandIsVisibleToAllClients() {
             String session = a.open(LEASE);
             for (int i = 0; i < 20; i++) {
                 a.carry(ManualServiceClient.acquire(session, 2 * i + 1, name));
@@ -396,7 +396,7 @@ public abstract class ServiceContract {
     class Connections {
 
         @Test
-        void callsOnAnEndedLineDoNothing() {
+        void callsOnAnEndedConnectionDoNothing() {
             String session = a.open(LEASE);
             a.close();
 
@@ -407,7 +407,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void aLineThatWasClosedHearsNothingMore() {
+        void aClosedConnectionReceivesNoMessage() {
             String first = b.open(LEASE);
             b.carry(ManualServiceClient.acquire(first, 1, name));
             String second = a.open(LEASE);
@@ -421,7 +421,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void closingALineTwiceIsAsGoodAsOnce() {
+        void closingAConnectionTwiceIsHarmless() {
             a.close();
             a.close();
 
@@ -429,7 +429,7 @@ public abstract class ServiceContract {
         }
 
         @Test
-        void aClosedClientOpensNoLine() {
+        void aClosedClientOpensNoConnection() {
             service.close();
             service.close();
 

@@ -32,7 +32,7 @@ abstract class ServiceSessionTests {
     }
 
     @Test
-    void aSessionIsResumedOnAnotherLineAndSeesTheGrantMadeMeanwhile() {
+    void aResumedSessionSeesAGrantThatWasMadeMeanwhile() {
         String first = b().open(LEASE);
         b().carry(ManualServiceClient.acquire(first, 1, name()));
         String second = a().open(LEASE);
@@ -51,7 +51,7 @@ abstract class ServiceSessionTests {
     }
 
     @Test
-    void whatHappensAfterASessionWasResumedIsToldThere() {
+    void eventsGoToTheConnectionThatResumedTheSession() {
         String first = b().open(LEASE);
         b().carry(ManualServiceClient.acquire(first, 1, name()));
         String second = a().open(LEASE);
@@ -68,7 +68,7 @@ abstract class ServiceSessionTests {
     }
 
     @Test
-    void ofTwoLinesOfOneSessionTheOlderHearsNothingMore() {
+    void theOlderOfTwoConnectionsGetsNoMoreEvents() {
         String first = b().open(LEASE);
         b().carry(ManualServiceClient.acquire(first, 1, name()));
         String second = a().open(LEASE);
@@ -87,7 +87,7 @@ abstract class ServiceSessionTests {
     }
 
     @Test
-    void whatArrivesLateOnAnOlderLineDoesNotTakeASessionBack() {
+    void aLateCallOnAnOlderConnectionDoesNotMoveTheSession() {
         String first = b().open(LEASE);
         b().carry(ManualServiceClient.acquire(first, 1, name()));
         String second = a().open(LEASE);
@@ -104,7 +104,7 @@ abstract class ServiceSessionTests {
     }
 
     @Test
-    void aSessionThatDiedWhileTheLineWasDownIsTold() {
+    void aSessionThatExpiredWhileDisconnectedIsReported() {
         String session = a().open(SHORT);
         a().carry(ManualServiceClient.acquire(session, 1, name()));
         a().close();
@@ -121,14 +121,14 @@ abstract class ServiceSessionTests {
     }
 
     @Test
-    void theEndOfASilentSessionIsToldOnItsLine() {
+    void theExpiryOfASessionIsReportedOnItsConnection() {
         String session = a().open(SHORT);
 
         Await.until("it is told", () -> a().events().contains(new Event.SessionEnded(session, true)));
     }
 
     @Test
-    void signsOfLifeKeepASessionAlive() {
+    void heartbeatsKeepASessionAlive() {
         ManualHeartbeats life = new ManualHeartbeats(SHORT);
         String session = a().open(SHORT);
         a().carry(ManualServiceClient.acquire(session, 1, name()));
@@ -143,7 +143,7 @@ abstract class ServiceSessionTests {
     }
 
     @Test
-    void resumingIsASignOfLife() {
+    void resumingCountsAsAHeartbeat() {
         ManualHeartbeats life = new ManualHeartbeats(SHORT);
         String session = a().open(SHORT);
         for (int i = 0; i < 8; i++) {
@@ -165,7 +165,7 @@ abstract class ServiceSessionTests {
     }
 
     @Test
-    void theEndOfALineEndsNoSession() {
+    void theEndOfAConnectionEndsNoSession() {
         String session = a().open(LEASE);
         a().carry(ManualServiceClient.acquire(session, 1, name()));
 

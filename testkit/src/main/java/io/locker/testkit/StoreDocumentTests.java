@@ -136,7 +136,7 @@ abstract class StoreDocumentTests extends StoreContractPart {
     }
 
     @Test
-    void anOldRevisionNeverFitsALockMadeAnew() {
+    void anOldRevisionNeverMatchesARecreatedLock() {
         LockRecord first = write(store(), NAME, "same text");
         swap(store(), NAME, first.revision(), null);
         write(anotherClient(), NAME, "same text");
@@ -158,7 +158,7 @@ abstract class StoreDocumentTests extends StoreContractPart {
     }
 
     @Test
-    void locksOfDifferentNamesDoNotTouch() {
+    void locksOfDifferentNamesAreIndependent() {
         LockName other = new LockName("orders/43");
         LockRecord written = write(store(), NAME, "mine");
         write(store(), other, "theirs");

@@ -68,7 +68,7 @@ abstract class StoreInboxTests extends StoreContractPart {
     }
 
     @Test
-    void equalRequestsAreTwo() {
+    void equalRequestsAreBothKept() {
         post("claim");
         LockRecord answer = post("claim");
 
@@ -102,7 +102,7 @@ abstract class StoreInboxTests extends StoreContractPart {
     }
 
     @Test
-    void takingWhatIsGoneIsAConflict() {
+    void takingAMissingRequestIsAConflict() {
         LockRecord found = post("claim");
         SwapResult first = take(found, ids(found), "folded");
 
@@ -113,7 +113,7 @@ abstract class StoreInboxTests extends StoreContractPart {
     }
 
     @Test
-    void takingWhatIsGoneIsAConflictWithoutADocument() {
+    void takingAMissingRequestIsAConflictWithoutADocument() {
         LockRecord found = post("claim");
         LockRecord both = post("another claim");
         take(found, ids(found), null);
@@ -125,7 +125,7 @@ abstract class StoreInboxTests extends StoreContractPart {
     }
 
     @Test
-    void aSwapShowsWhatArrivedAfterItsReader() {
+    void aSwapShowsRequestsThatArrivedAfterTheRead() {
         LockRecord found = post("known");
         anotherClient().post(NAME, List.of("unknown"), Set.of());
 
@@ -136,7 +136,7 @@ abstract class StoreInboxTests extends StoreContractPart {
     }
 
     @Test
-    void aSwapThatDemandsAllConflictsWithWhatItDoesNotKnow() {
+    void aSwapOfTheWholeInboxConflictsWithAnUnseenRequest() {
         LockRecord found = post("known");
         anotherClient().post(NAME, List.of("unknown"), Set.of());
 
@@ -204,7 +204,7 @@ abstract class StoreInboxTests extends StoreContractPart {
     }
 
     @Test
-    void inboxesOfDifferentLocksDoNotTouch() {
+    void inboxesOfDifferentLocksAreIndependent() {
         LockName other = new LockName("orders/43");
         LockRecord mine = post("mine");
         store().post(other, List.of("theirs"), Set.of());

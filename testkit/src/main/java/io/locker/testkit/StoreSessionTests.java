@@ -22,7 +22,7 @@ abstract class StoreSessionTests extends StoreContractPart {
     private static final int STEPS_UNTIL_DEAD = 20;
 
     @Test
-    void aSessionThatBeatsLives() {
+    void heartbeatsKeepASessionAlive() {
         StoreBackend observer = anotherClient();
         ManualHeartbeats life = open(store(), "alive");
 
@@ -35,7 +35,7 @@ abstract class StoreSessionTests extends StoreContractPart {
     }
 
     @Test
-    void aSilentSessionIsBuriedAfterItsTime() {
+    void aSilentSessionExpiresAfterItsLease() {
         StoreBackend observer = anotherClient();
         ManualHeartbeats life = open(store(), "silent");
 
@@ -47,7 +47,7 @@ abstract class StoreSessionTests extends StoreContractPart {
     }
 
     @Test
-    void aHeartbeatGivesTheWholeTimeAnew() {
+    void aHeartbeatRenewsTheWholeLease() {
         StoreBackend observer = anotherClient();
         ManualHeartbeats life = open(store(), "late");
         observer.sessions().bury(Set.of("late"));
@@ -63,7 +63,7 @@ abstract class StoreSessionTests extends StoreContractPart {
     }
 
     @Test
-    void aBuriedSessionIsDeadForGood() {
+    void anExpiredSessionStaysDead() {
         StoreBackend observer = anotherClient();
         openFor(TIME_TO_LIVE, store(), "dead");
         assertThat(isBuriedInTime(observer, "dead")).isTrue();
@@ -99,12 +99,12 @@ abstract class StoreSessionTests extends StoreContractPart {
     }
 
     @Test
-    void buryingNobodyFindsNobodyDead() {
+    void checkingNoSessionsFindsNoneDead() {
         assertThat(store().sessions().bury(Set.of())).isEmpty();
     }
 
     @Test
-    void buryingTellsTheDeadFromTheLiving() {
+    void aCheckDistinguishesDeadFromLiveSessions() {
         StoreBackend observer = anotherClient();
         openFor(LONG, store(), "alive");
         openFor(LONG, store(), "closed");
@@ -133,7 +133,7 @@ abstract class StoreSessionTests extends StoreContractPart {
     }
 
     @Test
-    void aLongHolderIsKept() {
+    void aLongHolderNameIsKept() {
         store().sessions()
                 .open(
                         new NewSession("z".repeat(32), LONG, "Zoë's 'host' \ud83d\udd12 " + "x".repeat(900)),

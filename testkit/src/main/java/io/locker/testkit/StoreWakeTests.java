@@ -50,7 +50,7 @@ abstract class StoreWakeTests extends StoreContractPart {
     }
 
     @Test
-    void aPostOfNothingWakes() {
+    void anEmptyPostStillWakesASession() {
         WakeRecorder woken = open(anotherClient(), "waiter");
 
         store().post(NAME, List.of(), Set.of("waiter"));
@@ -71,7 +71,7 @@ abstract class StoreWakeTests extends StoreContractPart {
     }
 
     @Test
-    void sessionsThatAreNotNamedSleepOn() {
+    void sessionsThatAreNotNamedAreNotWoken() {
         WakeRecorder named = open(anotherClient(), "named");
         WakeRecorder other = open(anotherClient(), "other");
 
@@ -85,7 +85,7 @@ abstract class StoreWakeTests extends StoreContractPart {
     }
 
     @Test
-    void theWriteCanBeSeenWhenItWakes() {
+    void aWriteIsVisibleWhenItsWakeUpArrives() {
         StoreBackend waiter = anotherClient();
         Queue<LockRecord> seen = new ConcurrentLinkedQueue<>();
         WakeListener reader = new WakeListener() {

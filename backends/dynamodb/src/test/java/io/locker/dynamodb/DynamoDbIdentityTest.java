@@ -110,7 +110,7 @@ final class DynamoDbIdentityTest {
         "400, IDPCommunicationError, true",
         "500, InternalFailure, true"
     })
-    void aWebIdentityThatFailsDoesNotYield(int status, String code, boolean mayPass) throws IOException {
+    void aFailingWebIdentityDoesNotFallBackToAnother(int status, String code, boolean mayPass) throws IOException {
         useWebIdentity();
         sts.always(respond(status, "<ErrorResponse><Error><Code>" + code + "</Code></Error></ErrorResponse>"));
 
@@ -118,7 +118,7 @@ final class DynamoDbIdentityTest {
     }
 
     @Test
-    void aWebIdentityWithoutItsTokenDoesNotYield() throws IOException {
+    void aWebIdentityWithoutItsTokenHasNoFallback() throws IOException {
         useWebIdentity();
         Files.delete(folder.resolve("token"));
 
@@ -133,7 +133,7 @@ final class DynamoDbIdentityTest {
                 "[job]\nrole_arn=a\nsource_profile=missing",
                 "[job]\nsso_account_id=1"
             })
-    void aMissingOrIncompleteProfileDoesNotYield(String keys) throws IOException {
+    void aMissingOrIncompleteProfileHasNoFallback(String keys) throws IOException {
         properties.set("aws.profile", "job");
         Files.writeString(folder.resolve("keys"), keys);
 
@@ -141,7 +141,7 @@ final class DynamoDbIdentityTest {
     }
 
     @Test
-    void aKeyWithoutItsSecretDoesNotYield() {
+    void aKeyWithoutItsSecretHasNoFallback() {
         properties.set("aws.accessKeyId", "HALF");
 
         assertNothingIsSigned("system-properties", false);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class SamplesTest {
 
     @Test
-    void aPercentileIsNotExceededByThatManyPerCent() {
+    void aPercentileBoundsThatShareOfTheSamples() {
         Samples samples = Samples.of(LongStream.rangeClosed(1, 200));
 
         assertThat(samples.percentile(50)).isEqualTo(100);
@@ -23,7 +23,7 @@ class SamplesTest {
     }
 
     @Test
-    void nothingHasNoPercentiles() {
+    void anEmptySampleHasNoPercentiles() {
         assertThat(Samples.of(LongStream.empty()).percentile(99)).isZero();
     }
 }

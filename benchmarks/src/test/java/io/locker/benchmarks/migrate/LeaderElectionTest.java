@@ -88,7 +88,7 @@ class LeaderElectionTest {
 
     @Test
     @DetectsKnownFault("D7")
-    void whoeverLostTheLockLeadsNoLonger() throws Exception {
+    void aLeaderThatLostTheLockStopsLeading() throws Exception {
         Await.until("one leads", () -> leaders() == 1);
         DistributedLock lock = client("usurper").lock("leader/boss");
         CompletableFuture<Hold> turn = lock.acquireAsync();

@@ -97,7 +97,7 @@ class SwitchOverTest {
         }
 
         @Test
-        void theOldCodeDoesWhatItDid() throws Exception {
+        void theCodeBeforeTheMigrationWorks() throws Exception {
             AtomicInteger done = new AtomicInteger();
             AtomicLong token = new AtomicLong();
 
@@ -142,7 +142,7 @@ class SwitchOverTest {
         }
 
         @Test
-        void theOldCodeDoesWhatItDid() throws Exception {
+        void theCodeBeforeTheMigrationWorks() throws Exception {
             AtomicInteger done = new AtomicInteger();
 
             code.before(done::incrementAndGet);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ContentionShapeTest {
 
     @Test
-    void oneLockIsForAllUnlessThereAreMore() {
+    void allThreadsShareOneLockByDefault() {
         assertThat(ContentionShape.parse("4x4")).isEqualTo(new ContentionShape(4, 4, 1));
         assertThat(ContentionShape.parse("1x16x16")).isEqualTo(new ContentionShape(1, 16, 16));
     }
@@ -20,7 +20,7 @@ class ContentionShapeTest {
     }
 
     @Test
-    void whoIsAloneWithALockIsUncontended() {
+    void aThreadWithItsOwnLockIsUncontended() {
         assertThat(ContentionShape.parse("1x1").isUncontended()).isTrue();
         assertThat(ContentionShape.parse("1x16x16").isUncontended()).isTrue();
         assertThat(ContentionShape.parse("1x16").isUncontended()).isFalse();

@@ -40,7 +40,7 @@ class LoadGeneratorTest {
     }
 
     @Test
-    void aThreadWaitsUnderTheLockAndOutside() throws Exception {
+    void aThreadPausesBothWhileHoldingAndBetweenHolds() throws Exception {
         Duration work = Duration.ofMillis(1);
         long[] times = run(new Workload(Workload.Names.SHARED, 1, 1, work, false), Duration.ofHours(1), 30, 1)
                 .threads()

@@ -84,22 +84,22 @@ class ModuleRulesTest {
 
         @ParameterizedTest
         @MethodSource("backendNames")
-        void aBackendSeesNoOther(String backend) {
+        void noBackendDependsOnAnother(String backend) {
             rules.seesNoOtherBackend(backend).check(CLASSES);
         }
 
         @Test
-        void aBackendShowsAtMostTwoTypes() {
+        void aBackendHasAtMostTwoPublicTypes() {
             assertThat(rules.backendsShowLittle(CLASSES)).isEmpty();
         }
 
         @Test
-        void fewSeeTheMachine() {
+        void onlyListedPackagesUseTheStateMachine() {
             rules.fewSeeTheMachine().check(CLASSES);
         }
 
         @Test
-        void onePackageSeesTheEngineOfTheServer() {
+        void onlyOnePackageUsesTheRaftLibrary() {
             rules.onePackageSeesTheEngine("server.raft", "com.alipay..", "org.rocksdb..")
                     .check(CLASSES);
         }
@@ -124,12 +124,12 @@ class ModuleRulesTest {
 
         @ParameterizedTest
         @MethodSource("roomsOfTheServer")
-        void aRoomOfTheServerLooksOnlyWhereTheTableSays(String room, List<String> seen) {
+        void serverPackagesImportOnlyWhatTheTableAllows(String room, List<String> seen) {
             rules.looksOnlyInto("server", room, seen).check(CLASSES);
         }
 
         @Test
-        void everyRoomOfTheServerStandsInTheTable() {
+        void everyServerPackageIsInTheTable() {
             Set<String> rooms = CLASSES.stream()
                     .map(type -> type.getPackageName())
                     .filter(name -> name.startsWith(ROOT + ".server."))
@@ -158,7 +158,7 @@ class ModuleRulesTest {
         private final ModuleRules rules = new ModuleRules(ROOT, List.of("red", "blue"));
 
         @Test
-        void aBackendThatSeesAnotherIsRefused() {
+        void aBackendThatDependsOnAnotherIsRefused() {
             assertThat(rules.seesNoOtherBackend("red").evaluate(PLANTED).hasViolation())
                     .isTrue();
             assertThat(rules.seesNoOtherBackend("blue").evaluate(PLANTED).hasViolation())
@@ -166,13 +166,13 @@ class ModuleRulesTest {
         }
 
         @Test
-        void aBackendThatShowsThreeTypesIsRefused() {
+        void aBackendWithThreePublicTypesIsRefused() {
             assertThat(rules.backendsShowLittle(PLANTED))
                     .containsExactly("red has more than 2 public types: [One, Three, Two]");
         }
 
         @Test
-        void aBackendThatSeesTheMachineIsRefused() {
+        void aBackendThatUsesTheStateMachineIsRefused() {
             assertThat(rules.fewSeeTheMachine()
                             .evaluate(PLANTED)
                             .getFailureReport()
@@ -182,7 +182,7 @@ class ModuleRulesTest {
         }
 
         @Test
-        void aRoomThatLooksElsewhereIsRefused() {
+        void aPackageWithAForbiddenImportIsRefused() {
             assertThat(rules.looksOnlyInto("", "red", List.of())
                             .evaluate(PLANTED)
                             .hasViolation())
@@ -209,7 +209,7 @@ class ModuleRulesTest {
         }
 
         @Test
-        void anExceptionThatNobodyNeedsIsRefused() {
+        void anUnusedExemptionIsRefused() {
             assertThat(new ClockRule(Map.of(ROOT + ".red.One", "because")).breaches(PLANTED))
                     .contains(ROOT + ".red.One needs its exception no longer");
         }

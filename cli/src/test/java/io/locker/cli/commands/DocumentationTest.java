@@ -78,7 +78,7 @@ final class DocumentationTest {
     class Variables {
 
         @Test
-        void areAllToldOf() throws IOException {
+        void areAllDocumented() throws IOException {
             Set<String> told = new HashSet<>(variables(text));
             Set<String> used = new HashSet<>(variables(read(ROOT.resolve("locker"))));
             try (Stream<Path> sources = Files.walk(ROOT.resolve("cli/src/main/java"))) {

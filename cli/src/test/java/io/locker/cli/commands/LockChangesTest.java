@@ -19,7 +19,7 @@ final class LockChangesTest {
     }
 
     @Test
-    void aLockThatBecameIdleAfterItWasListedIsToldOnce() {
+    void aLockThatBecameIdleAfterListingIsReportedOnce() {
         LockStatus inUse = lock(Optional.of(new AttachedValue("text", Duration.ZERO)));
         LockStatus idle = lock(Optional.empty());
         LockChanges changes = new LockChanges();

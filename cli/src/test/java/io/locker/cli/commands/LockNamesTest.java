@@ -17,7 +17,7 @@ final class LockNamesTest {
     class AllNames {
 
         @Test
-        void comeInOrderAlsoOverManyPages() throws InterruptedException {
+        void namesStayInOrderAcrossPages() throws InterruptedException {
             try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)))) {
                 List<String> taken = new ArrayList<>();
                 for (int i : IntStream.range(0, 250).toArray()) {

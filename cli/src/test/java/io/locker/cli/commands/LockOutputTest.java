@@ -164,7 +164,7 @@ final class LockOutputTest {
         private final LockChanges changes = new LockChanges();
 
         @Test
-        void tellsWhatIsNewAndWhatIsGoneAndNothingTwice() {
+        void reportsEachAdditionAndRemovalOnce() {
             assertThat(changes.since(List.of(alive(HELD)))).containsExactly(alive(HELD));
             assertThat(changes.since(List.of(alive(HELD)))).isEmpty();
             assertThat(changes.since(List.of(alive(PERMITS))))
@@ -180,7 +180,7 @@ final class LockOutputTest {
         }
 
         @Test
-        void doesNotTakeTheClockForAChange() {
+        void doesNotReportElapsedTimeAsAChange() {
             assertThat(changes.since(List.of(alive(PERMITS)))).hasSize(1);
             Holder later =
                     new Holder("a:1", "s1", "", new Share(LockMode.SHARED, 2), grant(Duration.ofSeconds(9), true));

@@ -26,7 +26,7 @@ final class EventFileTest {
     Path directory;
 
     @Test
-    void areWrittenAsTheyWereRead() throws IOException {
+    void eventsAreWrittenAsTheyWereRead() throws IOException {
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         EventFile file = new EventFile(new PrintStream(written, true, StandardCharsets.UTF_8));
         List<DemoEvent> ofAct = new ArrayList<>();
@@ -57,7 +57,7 @@ final class EventFileTest {
                 BEGAN + "{\"act\":1,\"atMillis\":1,\"who\":\"Alice\",\"event\":\"granted\",\"token\":\"x\"}",
                 BEGAN + "{\"act\":2,\"atMillis\":1,\"who\":\"Alice\",\"event\":\"waits\"}"
             })
-    void areRefusedIfTheyAreSomethingElse(String text) throws IOException {
+    void aFileWithoutEventsIsRefused(String text) throws IOException {
         Path file = Files.writeString(directory.resolve("events"), text);
         assertThatThrownBy(() -> EventFile.read(file))
                 .isInstanceOfSatisfying(

@@ -21,7 +21,7 @@ final class SvgTimelineTest {
     private final List<DemoEvent> recorded = EventFile.read(DOCS.resolve("demo.jsonl"));
 
     @Test
-    void inReadmeIsDrawnFromTheRecordedEvents() throws IOException {
+    void theReadmesPictureIsDrawnFromTheRecordedEvents() throws IOException {
         assertThat(SvgTimeline.draw(recorded))
                 .as("docs/operate/cli.md says how to draw the picture anew")
                 .isEqualTo(Files.readString(DOCS.resolve("demo.svg")));

@@ -35,7 +35,7 @@ final class AddressTest extends CommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"file:~/locks", "file:$HOME/locks", "'file:${HOME}/locks'", "file:~/locks \r"})
-    void theHomeIsTheHome(String address) throws IOException {
+    void theHomeDirectoryIsExpanded(String address) throws IOException {
         TestProcess run = at(address, "run", "a", "--", "true");
 
         assertThat(run.exitCode()).as(run.err()).isZero();
@@ -45,7 +45,7 @@ final class AddressTest extends CommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", " ", "file:$DIR/locks", "file:/srv/locks # fast disk"})
-    void whatCannotBeMeantIsRefused(String address) throws IOException {
+    void anImplausibleAddressIsRefused(String address) throws IOException {
         TestProcess run = at(address, "run", "a", "--", "true");
 
         assertThat(run.exitCode()).isEqualTo(78);

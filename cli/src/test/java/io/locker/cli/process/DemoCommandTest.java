@@ -43,7 +43,7 @@ final class DemoCommandTest extends CommandTest {
     class ANewRun {
 
         @Test
-        void bringsWhatTheRecordedOneBrought() throws IOException {
+        void hasTheOutcomesOfTheRecordedRun() throws IOException {
             TestProcess demo = demo("--json", "--svg", "picture");
             assertThat(demo.exitCode(WHOLE)).as(demo.out() + demo.err()).isZero();
             for (int act = 1; act <= 4; act++) {
@@ -107,7 +107,7 @@ final class DemoCommandTest extends CommandTest {
         }
 
         @Test
-        void hasNoColoursForThoseWhoWantNone() {
+        void omitsColoursOnRequest() {
             TestProcess demo = onTerminal(Map.of("TERM", "xterm", "COLUMNS", "80", "NO_COLOR", "1"));
             assertThat(demo.exitCode()).isZero();
             assertThat(demo.out()).contains("Act 1: ").doesNotContain("\u001b");
@@ -120,7 +120,7 @@ final class DemoCommandTest extends CommandTest {
         }
 
         @Test
-        void saysWhenItIsNotWhatWasToBeShown() throws IOException {
+        void reportsAnUnexpectedOutcome() throws IOException {
             Path lucky = Files.writeString(
                     file("lucky"), Files.readString(RECORDED).replaceAll("\"damaged\":[0-9]+", "\"damaged\":0"));
             TestProcess demo = demo("--replay", lucky.toString(), "--act", "1");

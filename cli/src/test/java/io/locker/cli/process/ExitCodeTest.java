@@ -36,7 +36,7 @@ final class ExitCodeTest extends CommandTest {
         }
 
         @Test
-        void tellsTheSignalThatEndedTheChild() {
+        void reportsTheSignalThatEndedTheChild() {
             assertThat(run("a", "--", "sh", "-c", "kill -KILL $$").exitCode()).isEqualTo(137);
         }
     }
@@ -119,7 +119,7 @@ final class ExitCodeTest extends CommandTest {
         }
 
         @Test
-        void showsWhereOnlyWhenDebugging() {
+        void showsAStackTraceOnlyWhenDebugging() {
             TestProcess locker = start(
                     Stream.concat(Installation.shared().command().stream(), List.of("run", "a").stream())
                             .toList(),
@@ -134,7 +134,7 @@ final class ExitCodeTest extends CommandTest {
     class OfABadEnvironment {
 
         @Test
-        void namesTheAddressThatIsNone() {
+        void namesAnInvalidAddress() {
             TestProcess locker = start(
                     List.of(Installation.shared().command().get(0), "ls"),
                     Map.of("LOCKER_AT", "nonsense"),
@@ -158,7 +158,7 @@ final class ExitCodeTest extends CommandTest {
     class OfABusyLock {
 
         @Test
-        void isTheOneAskedForAndTellsWhoHoldsIt() {
+        void isTheRequestedOneAndTheHolderIsNamed() {
             TestProcess holder = hold("a");
             TestProcess late = run("--no-wait", "--conflict-exit-code", "3", "a", "--", "true");
             assertThat(late.exitCode()).isEqualTo(3);

@@ -41,7 +41,7 @@ final class GroupSignalTest extends CommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "HUP", "INT", "USR1"})
-    void itGetsASignalToAllOnce(String signal) {
+    void theCommandGetsAGroupSignalOnce(String signal) {
         IgnoredSignals.assumeHeard(signal);
         TestProcess run = inOwnGroup("sh", "-c", COUNTS);
 
@@ -53,7 +53,7 @@ final class GroupSignalTest extends CommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "HUP", "INT", "USR1"})
-    void itGetsASignalToLockerAloneToo(String signal) {
+    void theCommandGetsASignalSentOnlyToLocker(String signal) {
         IgnoredSignals.assumeHeard(signal);
         TestProcess run = inOwnGroup("sh", "-c", COUNTS);
 
@@ -65,7 +65,7 @@ final class GroupSignalTest extends CommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "HUP"})
-    void whatItLeavesBehindMayCleanUpToo(String signal) {
+    void theCommandsChildrenMayCleanUpToo(String signal) {
         IgnoredSignals.assumeHeard(signal);
         // The shell ends at once, and its child takes a second signal for "at once".
         String child =
@@ -84,7 +84,7 @@ final class GroupSignalTest extends CommandTest {
     }
 
     @Test
-    void whoLeftTheGroupIsStillTold() {
+    void aProcessThatLeftTheGroupIsStillSignalled() {
         TestProcess run = inOwnGroup("setsid", "--wait", "sh", "-c", COUNTS);
 
         run.signal("TERM");

@@ -39,7 +39,7 @@ final class InspectionCommandsTest extends CommandTest {
         }
 
         @Test
-        void goesByPrefix() {
+        void filtersByPrefix() {
             hold("b/1");
             hold("a");
             TestProcess list = locker("ls", "b/");
@@ -92,7 +92,7 @@ final class InspectionCommandsTest extends CommandTest {
     class Showing {
 
         @Test
-        void tellsThatALockIsFree() {
+        void reportsAFreeLock() {
             assertThat(run("other", "--", "true").exitCode()).isZero();
             TestProcess show = locker("show", "a");
             assertThat(show.exitCode()).isZero();
@@ -135,7 +135,7 @@ final class InspectionCommandsTest extends CommandTest {
         }
 
         @Test
-        void tellsTheValueOfASuccess() {
+        void showsTheValueOfASuccess() {
             assertThat(run("--once-per", "5m", "a", "--", "true").exitCode()).isZero();
             TestProcess show = locker("show", "a");
             assertThat(show.exitCode()).isZero();
@@ -171,7 +171,7 @@ final class InspectionCommandsTest extends CommandTest {
     class Unlocking {
 
         @Test
-        void cannotMakeTheTerminalOfTheHolderDoAnything() {
+        void cannotControlTheHoldersTerminal() {
             TestProcess holder = hold("a");
             assertThat(locker("unlock", "--force", "a", "--reason", "one\n\u001b[2Jtwo")
                             .exitCode())
@@ -238,7 +238,7 @@ final class InspectionCommandsTest extends CommandTest {
     class Helping {
 
         @Test
-        void tellsTheVersion() {
+        void printsTheVersion() {
             TestProcess version = locker("--version");
             assertThat(version.exitCode()).isZero();
             assertThat(version.out()).startsWith("locker ").contains("(Java ");

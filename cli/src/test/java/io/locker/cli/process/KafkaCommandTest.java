@@ -21,7 +21,7 @@ final class KafkaCommandTest extends ServerBackendCommandTest {
     }
 
     @Test
-    void aBrokerThatNobodyIsAtIsToldInOneSentenceAndInTime() throws Exception {
+    void anUnreachableBrokerIsReportedInOneSentenceInTime() throws Exception {
         int port = TestServers.freePort();
 
         TestProcess locker = run("--at", "kafka://127.0.0.1:" + port, "a", "--", "true");

@@ -89,7 +89,7 @@ final class LauncherTest extends CommandTest {
         }
 
         @Test
-        void isOfUseOnlyIfItIsGood() throws IOException {
+        void isUsedOnlyIfItIsValid() throws IOException {
             copyFromTheOthers();
             byte[] good = Files.readAllBytes(archive());
             Path archive = archive();
@@ -105,7 +105,7 @@ final class LauncherTest extends CommandTest {
         }
 
         @Test
-        void isMadeAnewForANewJar() throws IOException {
+        void isRebuiltForANewJar() throws IOException {
             copyFromTheOthers();
             Files.setLastModifiedTime(archive(), FileTime.from(Instant.EPOCH));
             assertRuns();
@@ -113,7 +113,7 @@ final class LauncherTest extends CommandTest {
         }
 
         @Test
-        void canBeDoneWithout() throws IOException {
+        void isOptional() throws IOException {
             Files.writeString(cache(), "a file in its place");
             assertRuns();
             assertThat(cache()).isRegularFile();
@@ -125,7 +125,7 @@ final class LauncherTest extends CommandTest {
 
         /** The first use of the equality that a record brings along takes Java longer than much else. */
         @Test
-        void usesNoEqualityThatRecordsBringAlong() {
+        void usesNoGeneratedEqualsOfRecords() {
             Path log = file("classes");
             Map<String, String> logging = Map.of("LOCKER_JAVA_OPTIONS", "-Xlog:class+load:file=" + log);
             TestProcess run = launch(launcher(), logging, "run", "a", "--", "true");
@@ -141,7 +141,7 @@ final class LauncherTest extends CommandTest {
     class TheJava {
 
         @Test
-        void mustBeWhereItIsSaidToBe() {
+        void mustExistAtTheGivenPath() {
             TestProcess locker = launch(launcher(), Map.of("JAVA_HOME", "/no/such/java"), "--version");
             assertThat(locker.exitCode()).isEqualTo(78);
             assertThat(locker.err()).isEqualTo("locker: JAVA_HOME has no bin/java. JAVA_HOME=/no/such/java\n");
@@ -219,7 +219,7 @@ final class LauncherTest extends CommandTest {
         }
 
         @Test
-        void refusesWhatIsNoText() {
+        void refusesBytesThatAreNotText() {
             TestProcess run = start(
                     List.of("sh", "-c", launcher() + " run a -- echo \"$(printf '\\377')\""), Map.of(), Redirect.PIPE);
             assertThat(run.exitCode()).isEqualTo(64);
@@ -326,7 +326,7 @@ final class LauncherTest extends CommandTest {
         }
 
         @Test
-        void tellsOfABuildThatFails() throws IOException {
+        void reportsAFailedBuild() throws IOException {
             Path locker = make("echo why >&2; exit 1");
             TestProcess run = launch(locker, WITHOUT_CACHE, "run", "a", "--", "echo", "ran");
             assertThat(run.exitCode()).isEqualTo(78);

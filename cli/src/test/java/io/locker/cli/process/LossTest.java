@@ -43,7 +43,7 @@ final class LossTest extends CommandTest {
         }
 
         @Test
-        void killsWhoDoesNotListen() {
+        void killsACommandThatIgnoresTerm() {
             TestProcess run = run("--kill-after", "300ms", "a", "--", "sh", "-c", "trap '' TERM; echo held; sleep 60")
                     .awaitOut("held");
             assertThat(locker("unlock", "--force", "a", "--reason", "a test").exitCode())
@@ -121,7 +121,7 @@ final class LossTest extends CommandTest {
         }
 
         @Test
-        void letsInWhoDoesNotWaitToo() {
+        void alsoAdmitsARunThatDoesNotWait() {
             TestProcess holder = hold("a");
             holder.signal("KILL");
             holder.awaitEnd();

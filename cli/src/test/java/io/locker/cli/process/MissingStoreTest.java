@@ -19,7 +19,7 @@ final class MissingStoreTest extends CommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ls", "ls --json", "show a", "show --json a", "wait a"})
-    void aLookPrintsWhatAnEmptyStoreWouldAndCreatesNone(String line) {
+    void anInspectionShowsAnEmptyStoreAndCreatesNone(String line) {
         TestProcess missing = locker(line.split(" ", -1));
 
         assertThat(missing.exitCode()).isZero();
@@ -65,7 +65,7 @@ final class MissingStoreTest extends CommandTest {
     }
 
     @Test
-    void theUsualPlaceIsNoMistake() {
+    void aMissingDefaultStoreIsNoError() {
         TestProcess list = start(
                 List.of(Installation.shared().command().get(0), "ls"),
                 Map.of("LOCKER_AT", "", "XDG_STATE_HOME", file("state").toString()),

@@ -57,7 +57,7 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
     }
 
     @Test
-    void theSchemaIsPrintedForWhoMayMakeIt() throws Exception {
+    void theSchemaIsPrintedForAnAdministrator() throws Exception {
         TestProcess printed = locker("schema", "--schema", SCHEMA);
         assertThat(printed.exitCode()).isZero();
         sql(server, printed.out());
@@ -85,7 +85,7 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
     class Faults {
 
         @Test
-        void anAddressThatMakesNoSense() {
+        void anInvalidAddressIsReported() {
             assertFails(
                     locker("ls", "--at", "postgresql:db"),
                     78,
@@ -97,7 +97,7 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
         }
 
         @Test
-        void nobodyListens() throws IOException {
+        void aClosedPortIsReported() throws IOException {
             int port = TestServers.freePort();
 
             assertFails(
@@ -107,12 +107,12 @@ final class PostgresCommandTest extends ServerBackendCommandTest {
         }
 
         @Test
-        void noSuchDatabase() {
+        void aMissingDatabaseIsReported() {
             assertFails(run("--at", server.url() + "_of_nobody", "a", "--", "true"), 69, "The database does not exist");
         }
 
         @Test
-        void theWrongPassword() throws Exception {
+        void aWrongPasswordIsReported() throws Exception {
             try (TestServer strict = TestServers.own(PostgresLaunchConfig.PLAIN)) {
                 Path rules = strict.directory().resolve("data/pg_hba.conf");
                 Files.writeString(rules, "host all me 127.0.0.1/32 scram-sha-256\n" + Files.readString(rules));

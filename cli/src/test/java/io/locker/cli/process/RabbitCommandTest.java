@@ -25,7 +25,7 @@ final class RabbitCommandTest extends ServerBackendCommandTest {
     }
 
     @Test
-    void aWrongPasswordIsToldInOneSentenceWithoutIt() {
+    void aWrongPasswordIsReportedButNotPrinted() {
         TestProcess locker = locker("ls", "--at", server.url().replace("guest:guest", "guest:geheim"));
 
         assertThat(locker.exitCode()).isEqualTo(69);

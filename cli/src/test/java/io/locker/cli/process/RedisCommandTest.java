@@ -37,7 +37,7 @@ final class RedisCommandTest extends ServerBackendCommandTest {
     }
 
     @Test
-    void aLossIsToldByTheCommandAlone() {
+    void onlyTheCommandReportsALoss() {
         TestProcess holder = hold("a");
         assertThat(locker("unlock", "--force", "a", "--reason", "a test").exitCode())
                 .isZero();
@@ -52,7 +52,7 @@ final class RedisCommandTest extends ServerBackendCommandTest {
     class OfAFault {
 
         @Test
-        void aServerThatIsNotThereIsToldInOneSentence() {
+        void anUnreachableServerIsReportedInOneSentence() {
             server.kill();
             for (List<String> words : List.of(List.of("run", "a", "--", "true"), List.of("ls"))) {
                 TestProcess locker = locker(words.toArray(String[]::new));
@@ -65,7 +65,7 @@ final class RedisCommandTest extends ServerBackendCommandTest {
 
         @ParameterizedTest
         @CsvSource({"run a -- true", "ls", "show a"})
-        void aWrongPasswordIsToldWithoutIt(String words) {
+        void aWrongPasswordIsReportedButNotPrinted(String words) {
             List<String> all = new ArrayList<>(List.of(words.split(" ", -1)));
             all.addAll(1, List.of("--at", with("falsch")));
             TestProcess locker = locker(all.toArray(String[]::new));
@@ -86,7 +86,7 @@ final class RedisCommandTest extends ServerBackendCommandTest {
                     "redis://geheim@host?x=1|The address has a parameter that this backend does not support.",
                     "redis-sentinel://geheim@host|A Sentinel address must name the monitored primary",
                 })
-        void anAddressThatMakesNoSenseIsRefused(String address, String sentence) {
+        void anInvalidAddressIsRefused(String address, String sentence) {
             TestProcess locker = run("--at", address, "a", "--", "true");
 
             assertThat(locker.exitCode()).isEqualTo(78);

@@ -21,7 +21,7 @@ final class RemoteCommandTest extends CommandTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsToldInOneSentence() {
+    void anUnreachableServerIsReportedInOneSentence() {
         for (List<String> words : List.of(List.of("run", "a", "--", "true"), List.of("ls"))) {
             TestProcess locker = locker(words.toArray(String[]::new));
 
@@ -40,7 +40,7 @@ final class RemoteCommandTest extends CommandTest {
                 "locker://one:x|An address must have valid hosts",
                 "locker://one?token=geheim&x=1|The address has a parameter that this backend does not support.",
             })
-    void anAddressThatMakesNoSenseIsRefused(String address, String sentence) {
+    void anInvalidAddressIsRefused(String address, String sentence) {
         TestProcess locker = run("--at", address, "a", "--", "true");
 
         assertThat(locker.exitCode(FILLS_CACHE)).isEqualTo(78);

@@ -42,7 +42,7 @@ final class RunOnceTest extends CommandTest {
         }
 
         @Test
-        void repeatsWhatIsOld() {
+        void repeatsAJobAfterItsPeriod() {
             assertThat(job("1s", "echo ran").out()).isEqualTo("ran\n");
             Await.until(
                     "the success to grow old", () -> job("1s", "echo ran").out().equals("ran\n"));
@@ -56,7 +56,7 @@ final class RunOnceTest extends CommandTest {
         }
 
         @Test
-        void skipsForThoseWhoWaited() {
+        void skipsTheRunsThatWaited() {
             TestProcess first = run(
                             "--once-per",
                             "5m",

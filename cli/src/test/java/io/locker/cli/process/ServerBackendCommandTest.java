@@ -27,7 +27,7 @@ abstract class ServerBackendCommandTest extends CommandTest {
     }
 
     @Test
-    final void whoHoldsItIsShownAndTheLockCanBeBroken() {
+    final void theHolderIsShownAndTheLockCanBeBroken() {
         TestProcess holder = hold("b");
 
         TestProcess list = locker("ls");

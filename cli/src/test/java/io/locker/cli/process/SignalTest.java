@@ -29,7 +29,7 @@ final class SignalTest extends CommandTest {
 
         @ParameterizedTest
         @ValueSource(strings = {"INT", "HUP", "USR1", "USR2"})
-        void reachIt(String signal) {
+        void aSignalReachesTheChild(String signal) {
             IgnoredSignals.assumeHeard(signal);
             TestProcess run = run("a", "--", "sh", "-c", TELLS).awaitOut("held");
             run.signal(signal);
@@ -41,7 +41,7 @@ final class SignalTest extends CommandTest {
         }
 
         @Test
-        void reachItAlsoIfTheJvmWantsThemForItself() {
+        void aSignalThatTheJvmHandlesAlsoReachesTheChild() {
             TestProcess run = run("a", "--", "sh", "-c", TELLS).awaitOut("held");
             Await.until("the child to get QUIT", () -> {
                 // It is heard from some time after the start on.
@@ -57,7 +57,7 @@ final class SignalTest extends CommandTest {
 
         @ParameterizedTest
         @CsvSource({"TERM,143", "INT,130", "HUP,129", "USR1,138", "USR2,140"})
-        void endAChildThatDoesNotCareAndTellIt(String signal, int code) {
+        void anUnhandledSignalEndsTheChildAndIsReported(String signal, int code) {
             IgnoredSignals.assumeHeard(signal);
             TestProcess run = hold("a");
             run.signal(signal);
@@ -66,7 +66,7 @@ final class SignalTest extends CommandTest {
         }
 
         @Test
-        void endWhatTheChildLeavesBehindWhenItIsToldToEnd() throws IOException {
+        void aSignalAlsoEndsTheChildsRemainingProcesses() throws IOException {
             Path pid = file("pid");
             TestProcess run = run("a", "--", "sh", "-c", "sleep 60 & echo $! > " + pid + "; echo held; wait")
                     .awaitOut("held");
@@ -80,7 +80,7 @@ final class SignalTest extends CommandTest {
 
         @ParameterizedTest
         @CsvSource({"TERM,143", "KILL,137"})
-        void thatKillOnlyTheScriptEndItsProgramsToo(String signal, int code) throws IOException {
+        void aSignalThatKillsAScriptAlsoEndsItsPrograms(String signal, int code) throws IOException {
             Path pid = file("pid");
             String script = "sleep 600 >/dev/null 2>&1 & echo $! > " + pid + "; kill -" + signal + " $$";
 
@@ -132,7 +132,7 @@ final class SignalTest extends CommandTest {
     class ToOneThatIsKilled {
 
         @Test
-        void becomeTermForTheChild() {
+        void killingLockerSendsTermToTheChild() {
             TestProcess run = run("a", "--", "sh", "-c", TELLS).awaitOut("held");
             run.signal("KILL");
             run.awaitEnd();
@@ -140,7 +140,7 @@ final class SignalTest extends CommandTest {
         }
 
         @Test
-        void leaveTheChildAloneIfItIsToSurvive() {
+        void theChildSurvivesAKilledLockerOnRequest() {
             TestProcess run =
                     run("--no-die-with-parent", "a", "--", "sh", "-c", TELLS).awaitOut("held");
             List<ProcessHandle> children = run.descendants();

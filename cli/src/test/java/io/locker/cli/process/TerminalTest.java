@@ -59,7 +59,7 @@ final class TerminalTest extends CommandTest {
         }
 
         @Test
-        void writesLinesWhereNoneCanBeRewritten() {
+        void writesPlainLinesIfTheTerminalCannotRewriteOne() {
             hold("a");
             TestProcess waiting = onTerminal(locker("run --wait 2s a -- echo mine"), Map.of("TERM", "dumb"));
             assertThat(waiting.exitCode()).isEqualTo(75);
@@ -94,7 +94,7 @@ final class TerminalTest extends CommandTest {
 
         @ParameterizedTest
         @CsvSource({"20, 'locker: 1st in lin…'", "24, 'locker: 1st in line, h…'", "0, 'locker: 1st in line, held by '"})
-        void isAskedForWhereTheEnvironmentDoesNotTell(int columns, String shown) {
+        void isQueriedIfTheEnvironmentLacksIt(int columns, String shown) {
             hold("a");
             String narrow = "stty cols " + columns + "; " + locker("run --wait 100ms a -- echo mine");
             TestProcess waiting = onTerminal(narrow, Map.of("COLUMNS", ""));
@@ -153,7 +153,7 @@ final class TerminalTest extends CommandTest {
     class Colours {
 
         @Test
-        void areNotUsedUnwanted() {
+        void canBeTurnedOff() {
             TestProcess help = onTerminal(locker("help"), Map.of("NO_COLOR", "1"));
             assertThat(help.exitCode()).isZero();
             assertThat(help.out()).contains("Usage:").doesNotContain("\u001b");

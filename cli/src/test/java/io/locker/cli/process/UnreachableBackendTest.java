@@ -27,7 +27,7 @@ final class UnreachableBackendTest extends CommandTest {
     }
 
     @Test
-    void whoMayWaitWaitsForAPlaceThatIsBeingRestarted() {
+    void aRunThatMayWaitOutlastsARestartOfTheBackend() {
         server.kill();
         List<TestProcess> waiting =
                 List.of(run("--wait", "5m", "a", "--", "echo", "mine"), locker("wait", "--timeout", "5m", "b"));
@@ -44,7 +44,7 @@ final class UnreachableBackendTest extends CommandTest {
     }
 
     @Test
-    void whoMayNotWaitDoesNot() {
+    void aRunThatMayNotWaitFails() {
         server.kill();
 
         TestProcess run = run("--no-wait", "a", "--", "true");
@@ -54,7 +54,7 @@ final class UnreachableBackendTest extends CommandTest {
     }
 
     @Test
-    void whatDoesNotPassIsToldAtOnce() {
+    void aPermanentFailureIsReportedAtOnce() {
         String wrong = at().replace("right", "wrong");
 
         // Nobody awaits five minutes here.
@@ -63,7 +63,7 @@ final class UnreachableBackendTest extends CommandTest {
     }
 
     @Test
-    void aSignalEndsTheWaitForThePlace() {
+    void aSignalEndsTheWaitForTheBackend() {
         server.kill();
         TestProcess run = run("--wait", "5m", "a", "--", "true").awaitErr("is not responding");
 
@@ -73,7 +73,7 @@ final class UnreachableBackendTest extends CommandTest {
     }
 
     @Test
-    void aWaiterStandsInLineAgainAfterARestart() {
+    void aWaiterQueuesAgainAfterARestart() {
         TestProcess holder = hold("a");
         TestProcess waiting =
                 runWithShortLease("--wait", "5m", "a", "--", "echo", "mine").awaitErr(" in line");

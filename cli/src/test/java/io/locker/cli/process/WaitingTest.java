@@ -45,7 +45,7 @@ final class WaitingTest extends CommandTest {
     class InLine {
 
         @Test
-        void showsOnesPlaceAndEndsInOrder() {
+        void showsThePositionAndServesWaitersInOrder() {
             TestProcess holder = hold("a");
             TestProcess second =
                     run("a", "--", "sh", "-c", "echo held; exec sleep 60").awaitErr("1st in line, held by ");
@@ -91,7 +91,7 @@ final class WaitingTest extends CommandTest {
                 + " name=a: The session ended while the claim was waiting";
 
         @Test
-        void standsInLineAgainWhenItHadStoodStill() {
+        void queuesAgainAfterAPause() {
             TestProcess holder = hold("a");
             TestProcess waiting = awaitInQueue("a", runWithShortLease("a", "--", "echo", "mine"));
             freeze(waiting);
@@ -111,7 +111,7 @@ final class WaitingTest extends CommandTest {
         }
 
         @Test
-        void standsInLineAgainWhenThePlaceCouldNotBeReached() {
+        void queuesAgainAfterAnOutage() {
             TestProcess holder = hold("a");
             TestProcess waiting = awaitInQueue("a", runWithShortLease("a", "--", "echo", "mine"));
             try (BlockedDatabase database = new BlockedDatabase(file("locks"))) {
@@ -162,7 +162,7 @@ final class WaitingTest extends CommandTest {
     class ForTheTokenInTheEnvironment {
 
         @Test
-        void findsItGreaterEachTime() {
+        void eachRunGetsAGreaterToken() {
             long first = Long.parseLong(token());
             long second = Long.parseLong(token());
             assertThat(second).isGreaterThan(first);

@@ -50,7 +50,7 @@ final class ChildCommandBuilderTest {
         }
 
         @Test
-        void isNotPromisedInVain() throws IOException {
+        void isRefusedIfRequiredWithoutSetpriv() throws IOException {
             makeProgram("work", "");
             assertThatExceptionOfType(CommandException.class)
                     .isThrownBy(() -> prepare("--die-with-parent a -- work"))
@@ -64,7 +64,7 @@ final class ChildCommandBuilderTest {
         private final GrantEnvironment mark = new GrantEnvironment("a", "1024", "s1");
 
         @Test
-        void tellsOfTheLockAndOfNoOther() {
+        void describesOnlyItsOwnLock() {
             Map<String, String> environment = new HashMap<>(Map.of("LOCKER_NAME", "outer", "HOME", "/root"));
             ChildCommandBuilder.setEnvironment(environment, mark);
             assertThat(environment)

@@ -38,12 +38,12 @@ final class ExecutablesTest {
         }
 
         @Test
-        void isFoundByItsPlace() {
+        void isFoundByItsPath() {
             assertThatCode(() -> executables.check(directory + "/program")).doesNotThrowAnyException();
         }
 
         @Test
-        void mustBeThere() {
+        void mustExist() {
             assertRefused("nothing", ExitCode.NOT_FOUND);
             assertRefused("", ExitCode.NOT_FOUND);
             assertRefused("/no/such/file", ExitCode.NOT_FOUND);

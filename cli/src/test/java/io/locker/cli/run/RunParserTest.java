@@ -34,7 +34,7 @@ final class RunParserTest {
         }
 
         @Test
-        void waitsWithoutEndForTheWholeLock() {
+        void waitsForAnExclusiveLockWithoutALimit() {
             assertThat(options.name().value()).isEqualTo("a/b");
             assertThat(options.place()).isNull();
             assertThat(options.claim().longestWait()).isNull();
@@ -45,7 +45,7 @@ final class RunParserTest {
         }
 
         @Test
-        void takesCareOfTheCommand() {
+        void supervisesTheCommandWithDefaultSettings() {
             assertThat(options.care().killAfter()).isEqualTo(Duration.ofSeconds(10));
             assertThat(options.care().dieWithParent()).isEqualTo(DieWithParent.IF_POSSIBLE);
             assertThat(options.care().conflictExitCode()).isEqualTo(ExitCode.BUSY);
@@ -63,7 +63,7 @@ final class RunParserTest {
         }
 
         @Test
-        void mayStandBehindTheName() {
+        void mayFollowTheName() {
             assertThat(parse("a --wait 10s --quiet -- b").care().quiet()).isTrue();
         }
 

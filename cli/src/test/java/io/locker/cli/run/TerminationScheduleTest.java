@@ -43,7 +43,7 @@ final class TerminationScheduleTest {
     }
 
     @Test
-    void whatIsLeftIsEnoughToKill() {
+    void enoughOfTheLeaseRemainsToKillTheCommand() {
         for (long millis = 100; millis < 1_000_000; millis += millis / 3) {
             TerminationSchedule times = new TerminationSchedule(Duration.ofMillis(millis), KILL_AFTER);
             assertThat(times.margin()).isPositive().isLessThanOrEqualTo(times.danger());

@@ -70,7 +70,7 @@ final class DurationsTest {
 
         @ParameterizedTest
         @ValueSource(strings = {"0s", "PT0S", "PT0.0001S"})
-        void refusesNothingWhereItMakesNoSense(String text) {
+        void refusesZeroWhereItIsInvalid(String text) {
             assertThatExceptionOfType(CommandException.class).isThrownBy(() -> Durations.parsePositive("--ttl", text));
         }
     }

@@ -25,7 +25,7 @@ final class HolderTextTest {
         }
 
         @Test
-        void isWhateverItSaysOtherwise() {
+        void anyOtherHolderIsShownUnchanged() {
             assertThat(HolderText.who("billing", "")).isEqualTo("billing");
             assertThat(HolderText.who("billing", "nightly")).isEqualTo("billing (nightly)");
             assertThat(HolderText.who("a:b", "")).isEqualTo("a:b");

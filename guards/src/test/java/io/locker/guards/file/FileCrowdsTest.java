@@ -93,7 +93,7 @@ class FileCrowdsTest {
 
     @Test
     @DetectsKnownFault("A10")
-    void ofProcessesNeverSetTheFileBack() throws Exception {
+    void concurrentProcessesNeverSetTheFileBack() throws Exception {
         for (int seed = 1; seed <= 3; seed++) {
             hammer("guarded", seed, ROUNDS);
         }
@@ -116,7 +116,7 @@ class FileCrowdsTest {
 
     /** The one who looks must be able to tell. */
     @Test
-    void ofProcessesWithoutALockAreFoundOut() throws Exception {
+    void processesWithoutAFileLockAreCaught() throws Exception {
         for (int seed = 1; seed <= 3; seed++) {
             hammer("unlocked", seed, 20 * ROUNDS);
         }
@@ -129,7 +129,7 @@ class FileCrowdsTest {
     }
 
     @Test
-    void ofWhichOneIsKilledGoOn() throws Exception {
+    void processesContinueAfterOneIsKilled() throws Exception {
         hammer("guarded", 1, ROUNDS);
         begin();
         Await.until("it writes", () -> Files.exists(directory.resolve(FileHammer.FILE)));
@@ -143,7 +143,7 @@ class FileCrowdsTest {
     }
 
     @Test
-    void ofThreadsDoNotLoseTheLock() throws Exception {
+    void concurrentThreadsDoNotLoseTheFileLock() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(4);
         try {
             List<Future<Integer>> all = new ArrayList<>();

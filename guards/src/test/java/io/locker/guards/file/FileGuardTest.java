@@ -113,7 +113,7 @@ class FileGuardTest {
         }
 
         @Test
-        void filesDoNotKnowEachOther() throws IOException {
+        void filesHaveIndependentTokens() throws IOException {
             write("a", SIX);
             write("b", FIVE);
             write("with blanks and ü", FIVE);
@@ -144,7 +144,7 @@ class FileGuardTest {
         }
 
         @Test
-        void aDirectoryThatIsMissingIsToldWithItsName() {
+        void aMissingDirectoryIsNamedInTheError() {
             FileGuard guard = new FileGuard(directory.resolve("missing/there"));
 
             assertThatThrownBy(() -> guard.write(new Offer("a", FIVE), out -> {}))
@@ -158,7 +158,7 @@ class FileGuardTest {
 
         @Test
         @DetectsKnownFault({"A2", "A10", "U3"})
-        void oneThatWasFrozenIsRefused() throws Exception {
+        void aFrozenHolderIsRefused() throws Exception {
             try (FrozenHolderScenario rivals = new FrozenHolderScenario("report")) {
                 guard().write("report", rivals.early(), text("early"));
                 Hold late = rivals.freezeEarly();
@@ -176,7 +176,7 @@ class FileGuardTest {
 
         @Test
         @DetectsKnownFault({"A2", "A10"})
-        void oneThatWasFrozenWhileItWroteIsRefused() throws Exception {
+        void aHolderFrozenDuringItsWriteIsRefused() throws Exception {
             try (FrozenHolderScenario rivals = new FrozenHolderScenario("report")) {
                 assertThatThrownBy(() -> guard().write("report", rivals.early(), out -> {
                             overtaken(rivals);
@@ -202,7 +202,7 @@ class FileGuardTest {
         }
 
         @Test
-        void oneThatHasReadIsNotOverwrittenByAnEarlier() throws Exception {
+        void aReadShutsOutEarlierHolders() throws Exception {
             write("report", new FencingToken(1), "first");
             try (FrozenHolderScenario rivals = new FrozenHolderScenario("report")) {
                 Hold late = rivals.freezeEarly();
@@ -218,7 +218,7 @@ class FileGuardTest {
         }
 
         @Test
-        void oneDeletesAndReadsWhatIsThere() throws Exception {
+        void aHolderCanReadAndDeleteAFile() throws Exception {
             try (FrozenHolderScenario rivals = new FrozenHolderScenario("report")) {
                 Hold hold = rivals.early();
                 assertThat(guard().read("report", hold)).isEmpty();
@@ -296,7 +296,7 @@ class FileGuardTest {
         }
 
         @Test
-        void whereNothingIsThereIsNothingToDo() throws IOException {
+        void cleaningAnEmptyDirectoryDoesNothing() throws IOException {
             assertThat(guard().cleanUp(DAY)).isZero();
             assertThat(leftovers()).isEmpty();
         }
@@ -321,7 +321,7 @@ class FileGuardTest {
         }
 
         @Test
-        void whoFindsOthersForTooLongIsToldSo() throws Exception {
+        void aWaitForOtherWritersTimesOut() throws Exception {
             write("a", SIX);
             List<FileChannel> others = new ArrayList<>();
             List<FileLock> locks = new ArrayList<>();

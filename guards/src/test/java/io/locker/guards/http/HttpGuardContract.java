@@ -134,7 +134,7 @@ abstract class HttpGuardContract {
     }
 
     @Test
-    void whatIsNoTokenIsNotHandled() throws Exception {
+    void aMalformedTokenIsRefused() throws Exception {
         serve();
         for (String bad : new String[] {"x", "-1", "0", "1.5", "9223372036854775808", "\"5\"", "5, 6"}) {
             assertProblem(send(put("a", "x"), bad), 400, "\"title\":\"Bad Request\"");
@@ -217,7 +217,7 @@ abstract class HttpGuardContract {
     }
 
     @Test
-    void whoWaitsTooLongIsToldToComeAgain() throws Exception {
+    void aRequestThatWaitsTooLongIsAskedToRetry() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
         serve(new MemoryTokens(), SHORT, (method, thing, body) -> {

@@ -53,7 +53,7 @@ abstract class GuardedConnectionTests extends JdbcCleanUpTests {
     }
 
     @Test
-    void whatIsReadShowsTheTokenFirst() throws Exception {
+    void aReadChecksTheTokenFirst() throws Exception {
         try (FrozenHolderScenario rivals = new FrozenHolderScenario(RESOURCE)) {
             DataSource early = guard.guard(connections, RESOURCE, rivals.early());
             Hold late = rivals.freezeEarly();
@@ -119,7 +119,7 @@ abstract class GuardedConnectionTests extends JdbcCleanUpTests {
     }
 
     @Test
-    void aSwitchOfTheModeCommitsWithACheck() throws Exception {
+    void changingAutoCommitCommitsWithACheck() throws Exception {
         try (FrozenHolderScenario rivals = new FrozenHolderScenario(RESOURCE);
                 Connection early = guard.guard(begin(), RESOURCE, rivals.early())) {
             set(early, 1);
@@ -130,7 +130,7 @@ abstract class GuardedConnectionTests extends JdbcCleanUpTests {
     }
 
     @Test
-    void whatIsNotCommittedIsRolledBackByClosing() throws Exception {
+    void closingRollsBackUncommittedChanges() throws Exception {
         try (FrozenHolderScenario rivals = new FrozenHolderScenario(RESOURCE)) {
             try (Connection early = guard.guard(begin(), RESOURCE, rivals.early())) {
                 set(early, 1);
@@ -155,7 +155,7 @@ abstract class GuardedConnectionTests extends JdbcCleanUpTests {
     }
 
     @Test
-    void aStatementLeadsBackToTheView() throws Exception {
+    void aStatementReturnsTheGuardedConnection() throws Exception {
         try (FrozenHolderScenario rivals = new FrozenHolderScenario(RESOURCE);
                 Connection early = guard.guard(begin(), RESOURCE, rivals.early());
                 PreparedStatement statement = early.prepareStatement("select 1 from thing");

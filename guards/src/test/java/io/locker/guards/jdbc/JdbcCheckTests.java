@@ -80,7 +80,7 @@ abstract class JdbcCheckTests extends JdbcGuardTestBase {
     }
 
     @Test
-    void resourcesDoNotKnowEachOther() throws SQLException {
+    void resourcesHaveIndependentTokens() throws SQLException {
         write("a", SIX);
         write("A", FIVE);
         write("ä", FIVE);
@@ -233,7 +233,7 @@ abstract class JdbcCheckTests extends JdbcGuardTestBase {
     }
 
     @Test
-    void aDuelFindsChecksWithMistakes() throws Exception {
+    void interleavedTransactionsExposeFaultyChecks() throws Exception {
         for (Map.Entry<String, TransactionInterleaving.Check> planted :
                 PlantedChecks.on(kind, guard).entrySet()) {
             TransactionInterleaving duel =
@@ -290,7 +290,7 @@ abstract class JdbcCheckTests extends JdbcGuardTestBase {
 
     @Test
     @DetectsKnownFault({"A10"})
-    void underLoadTheThingIsNeverSetBack() throws Exception {
+    void underLoadTheResourceIsNeverSetBack() throws Exception {
         for (int level : kind.levels()) {
             known();
             Hammer.Outcome outcome = Hammer.run(connections, level, guard::check, ROUNDS);
@@ -304,7 +304,7 @@ abstract class JdbcCheckTests extends JdbcGuardTestBase {
     }
 
     @Test
-    void aHammerFindsChecksWithMistakes() throws Exception {
+    void theLoadTestCatchesFaultyChecks() throws Exception {
         for (Map.Entry<String, TransactionInterleaving.Check> planted :
                 PlantedChecks.on(kind, guard).entrySet()) {
             int found = 0;

@@ -73,7 +73,7 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
     }
 
     @Test
-    void whatComesAgainIsNotAppliedAgainAndHasTheSameOutcome() throws Exception {
+    void aRepeatedOperationGetsItsStoredOutcome() throws Exception {
         worker().apply(FakeOperation.batch(FIVE, operation("a", 1, 10), operation("b", 1, -1)));
         FakeOperation again = operation("a", 1, 10);
         FakeOperation refused = operation("b", 1, -1);
@@ -88,7 +88,7 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
     }
 
     @Test
-    void whatItsClientHasTheAnswerToIsForgottenAndNotAppliedAgain() throws Exception {
+    void anAcknowledgedOperationIsForgottenButNotReapplied() throws Exception {
         worker().apply(FakeOperation.batch(FIVE, operation("a", 1, 10), operation("a", 2, 10)));
         worker().apply(FakeOperation.batch(FIVE, new FakeOperation("a", 3, 3, 10)));
         assertThat(remembered()).doesNotContain("1:").contains("3:");
@@ -118,7 +118,7 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
     }
 
     @Test
-    void whatTheWorkThrowsUndoesTheBatch() throws Exception {
+    void anExceptionInTheWorkRollsTheBatchBack() throws Exception {
         MergePoint.Worker<Integer, String> failing = merge.worker(connections, (connection, batch) -> {
             add(connection, batch);
             throw new IllegalStateException("planned");
@@ -147,7 +147,7 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
     }
 
     @Test
-    void whatFailsUnderALostHoldIsLeftToTheNextHolder() throws Exception {
+    void aFailureUnderALostHoldIsLeftToTheNextHolder() throws Exception {
         MergePoint.Worker<Integer, String> failing = merge.worker(connections, (connection, batch) -> {
             throw new IllegalStateException("The hold is lost.");
         });
@@ -230,7 +230,7 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
     }
 
     @Test
-    void ifItCannotBeLookedUpTheOutcomeIsUnknown() throws Exception {
+    void aCommitThatCannotBeLookedUpHasAnUnknownOutcome() throws Exception {
         DataSource lossy = losingAnswers(new AtomicInteger(), Integer.MAX_VALUE);
 
         assertThatThrownBy(() -> merge.worker(lossy, JdbcMergeTests::add)
@@ -319,7 +319,7 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
     }
 
     @Test
-    void whatTheDeadLeaveIsBounded() throws Exception {
+    void theRowsOfDeadClientsAreBounded() throws Exception {
         worker().apply(FakeOperation.batch(FIVE, operation("a", 1, 10), operation("b", 1, 10)));
         TestDatabase.execute(
                 connections, "update " + JdbcMergeGuard.TABLE + " set seen_at = seen_at - 2592001 where client = 'a'");

@@ -65,7 +65,7 @@ abstract class JdbcTokensTests extends GuardedConnectionTests {
     }
 
     @Test
-    void whoWaitsTooLongIsToldSo() throws Exception {
+    void aWaitThatTakesTooLongTimesOut() throws Exception {
         try (Stay inside = enter(new Offer("a", FIVE))) {
             assertThat(inside).isNotNull();
             if (kind != TestDatabase.POSTGRESQL && kind != TestDatabase.MARIADB) {
@@ -78,7 +78,7 @@ abstract class JdbcTokensTests extends GuardedConnectionTests {
 
     @Test
     @DetectsKnownFault("A10")
-    void inACrowdNoEarlierTokenIsInsideAfterALater() throws Exception {
+    void underLoadNoEarlierTokenEntersAfterALaterOne() throws Exception {
         TokenStoreStress.Outcome outcome = TokenStoreStress.of(tokens, 25);
 
         assertThat(outcome.tooLate()).isZero();

@@ -130,7 +130,7 @@ class PostgresPartitionTest {
     }
 
     @Test
-    void whoIsNoSuperuserRunsTheScriptAgain() throws SQLException {
+    void withoutASuperuserANewPartitionNeedsTheScriptAgain() throws SQLException {
         TestDatabase.execute(
                 connections,
                 "grant create on schema public to " + owner,
@@ -146,7 +146,7 @@ class PostgresPartitionTest {
     }
 
     @Test
-    void aPartitionThatWasDetachedIsFree() throws SQLException {
+    void aDetachedPartitionIsNoLongerGuarded() throws SQLException {
         TestDatabase.execute(connections, SCRIPT, "alter table orders detach partition orders_0");
 
         TestDatabase.execute(connections, "truncate orders_0", "insert into orders_0 values (2, 'new')");

@@ -245,7 +245,7 @@ class PostgresTriggerTest {
 
     @Test
     @DetectsKnownFault("A10")
-    void inNoOrderTheTriggerLetsAnEarlierTokenIn() throws Exception {
+    void theTriggerRefusesAnEarlierTokenInEveryOrder() throws Exception {
         protectThing();
         TransactionInterleaving.Check showing = (connection, offer) -> PostgresTrigger.show(connection, offer.token());
         TransactionInterleaving duel =

@@ -53,7 +53,7 @@ final class SqlErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"MARIADB, set innodb_lock_wait_timeout = 0", "SQLITE, select 1"})
-    void aLockTimeoutMeansThatSomebodyIsInside(TestDatabase kind, String setting) throws SQLException {
+    void aLockTimeoutMeansThatTheResourceIsBusy(TestDatabase kind, String setting) throws SQLException {
         DataSource plain = kind.fresh();
         try (Connection inside = plain.getConnection()) {
             guard.createTable(inside);
@@ -66,7 +66,7 @@ final class SqlErrorsTest {
     }
 
     @Test
-    void aCheckTellsASnapshotConflictAsASerializationFailure() throws SQLException {
+    void aSnapshotConflictIsASerializationFailure() throws SQLException {
         DataSource source = mariaDbWithSnapshotIsolation();
         TestDatabase.execute(source, "insert into locker_guard values ('orders', 1, 0)");
         try (Connection connection = source.getConnection()) {

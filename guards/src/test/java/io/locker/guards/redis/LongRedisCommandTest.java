@@ -39,7 +39,7 @@ final class LongRedisCommandTest {
     }
 
     @Test
-    void aScriptSeesThemAll() {
+    void aScriptGetsAllArguments() {
         RedisCommand count = RedisCommand.script("return #ARGV .. ' ' .. ARGV[1] .. ' ' .. ARGV[#ARGV]");
 
         assertThat(guard.run(offer, count.with(List.of(), List.of(numbers(20_000)))))
@@ -48,7 +48,7 @@ final class LongRedisCommandTest {
 
     @ParameterizedTest
     @ValueSource(ints = {7_998, 7_999, 12_000})
-    void aListGetsThemInOrder(int count) {
+    void aListGetsItsElementsInOrder(int count) {
         assertThat(guard.run(offer, RedisCommand.of("RPUSH", key, numbers(count))))
                 .isEqualTo((long) count);
         assertThat(jedis.lrange(key, 0, -1)).isEqualTo(List.of(numbers(count)));
@@ -62,7 +62,7 @@ final class LongRedisCommandTest {
     }
 
     @Test
-    void whatCannotRunInPartsIsRefusedBeforeItIsSent() {
+    void aCommandThatCannotBeSplitIsRefusedUnsent() {
         assertThatThrownBy(() -> RedisCommand.of("XADD", key, numbers(7_999)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageEndingWith("command=XADD arguments=7999 most=7998");

@@ -126,7 +126,7 @@ abstract class RedisGuardContract {
     }
 
     @Test
-    void whoShowsItsTokenIsNotOverwrittenAfterIt() throws Exception {
+    void showingATokenShutsOutEarlierHolders() throws Exception {
         try (FrozenHolderScenario rivals = new FrozenHolderScenario(key("a"))) {
             Hold late = rivals.freezeEarly();
             guard.show(key("a"), late);
@@ -158,7 +158,7 @@ abstract class RedisGuardContract {
     }
 
     @Test
-    void aCommandThatFailsIsToldByTheClient() {
+    void theClientReportsAFailedCommand() {
         set("a", FIVE);
 
         assertThatThrownBy(() -> guard.run(new Offer(key("a"), SIX), RedisCommand.of("HSET", key("a"), "x", "y")))
@@ -169,7 +169,7 @@ abstract class RedisGuardContract {
 
     @Test
     @DetectsKnownFault("A10")
-    void underLoadTheThingIsNeverSetBack() throws Exception {
+    void underLoadTheResourceIsNeverSetBack() throws Exception {
         RedisHammer.Outcome outcome = new RedisHammer(
                         (offer, change) -> guard.run(offer, change.with(List.of(offer.resource()), digits(offer))))
                 .run(key("load"));
@@ -184,7 +184,7 @@ abstract class RedisGuardContract {
 
     /** The hammer must be able to tell: this is what Lua does with numbers. */
     @Test
-    void underLoadTokensComparedAsNumbersAreFoundOut() throws Exception {
+    void theLoadTestCatchesTokensComparedAsNumbers() throws Exception {
         RedisGuard rounding = new RedisGuard(
                 script -> {
                     String text = script.text().replace("#a < #b or (#a == #b and a < b)", "tonumber(a) < tonumber(b)");
@@ -199,7 +199,7 @@ abstract class RedisGuardContract {
     }
 
     @Test
-    void underLoadACheckBeforeTheChangeIsFoundOut() throws Exception {
+    void theLoadTestCatchesACheckThatIsNotAtomic() throws Exception {
         assertFoundOut((offer, change) -> {
             Object unused = guard.run(offer, RedisCommand.script(""));
             return bare(
@@ -219,7 +219,7 @@ abstract class RedisGuardContract {
 
     @Test
     @DetectsKnownFault({"H1", "U8", "A10"})
-    void whatIsForgottenStillRefusesOlderTokens() {
+    void aForgottenResourceStillRefusesOlderTokens() {
         set("a", SIX);
         age("a", DAY.toSeconds() + 1);
         String neighbour = neighbourOf("a");

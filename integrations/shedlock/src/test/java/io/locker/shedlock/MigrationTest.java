@@ -74,7 +74,7 @@ class MigrationTest {
     }
 
     @Test
-    void anAnnotatedJobRunsOnceWithinItsLeastTime() {
+    void anAnnotatedJobRunsOnceWithinItsMinimumHoldTime() {
         try (var context =
                 new AnnotationConfigApplicationContext(TestLockerConfiguration.class, Application.class, Job.class)) {
             AtomicInteger runs = new AtomicInteger();
@@ -85,7 +85,7 @@ class MigrationTest {
     }
 
     @Test
-    void theBridgeAndEachNeighbourExcludeEachOther() {
+    void theBridgeExcludesBothTheOldAndTheNewProvider() {
         for (LockProvider neighbour : List.of(after, before)) {
             SimpleLock both = bridge.lock(job)
                     .orElseThrow()

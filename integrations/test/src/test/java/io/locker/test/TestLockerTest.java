@@ -62,7 +62,7 @@ class TestLockerTest {
     }
 
     @Test
-    void skippedTimeEndsALeastTime() throws Exception {
+    void advancingTheClockEndsAMinimumHoldTime() throws Exception {
         lock.acquire(AcquireOptions.defaults().holdAtLeast(ofHours(2))).close();
         locks.advance(ofHours(1));
         assertThat(locks.isLocked("a")).isTrue();

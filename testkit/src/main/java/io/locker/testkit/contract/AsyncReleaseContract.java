@@ -37,7 +37,7 @@ abstract class AsyncReleaseContract extends ContractPart {
     }
 
     @Test
-    void aReleaseThatNobodyWaitsForGivesTheLockOn() throws Exception {
+    void anAsynchronousReleasePassesTheLockOn() throws Exception {
         Hold hold = take(fixture().client("a"));
         CompletableFuture<Hold> turn = queueUp(fixture().client("b"), 0);
 
@@ -52,7 +52,7 @@ abstract class AsyncReleaseContract extends ContractPart {
     }
 
     @Test
-    void allReleasesOfAHoldTellTheSame() throws Exception {
+    void allReleasesOfAHoldHaveTheSameOutcome() throws Exception {
         Client client = fixture().client("a");
         Hold hold = take(client);
         CompletableFuture<Release> first = hold.releaseAsync();
@@ -70,7 +70,7 @@ abstract class AsyncReleaseContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"D1", "D3"})
-    void whoLostTheLockIsToldWithoutWaiting() throws Exception {
+    void releasingALostHoldReportsTheLossAtOnce() throws Exception {
         Hold hold = take(fixture().client("a"));
         lockOf(fixture().client("admin")).breakHolds("stuck");
         Hold next = take(fixture().client("b"));
@@ -83,7 +83,7 @@ abstract class AsyncReleaseContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"D2", "U24"})
-    void withoutTheBackendItTellsInTimeThatNothingIsKnown() throws Exception {
+    void anOutageEndsAReleaseInTimeWithAnUnknownOutcome() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client client = impatient();
         Hold hold = take(client);
@@ -155,7 +155,7 @@ abstract class AsyncReleaseContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"D2", "F3"})
-    void theReleaseOfOneOfSeveralThatFailedCanBeDoneAgain() throws Exception {
+    void aFailedReleaseOfOneOfSeveralLocksCanBeRepeated() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client client = impatient();
         String gone = fixture().name() + "/a";

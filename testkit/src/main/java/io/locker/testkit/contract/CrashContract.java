@@ -44,7 +44,7 @@ abstract class CrashContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"U17", "C9"})
-    void aDeadHolderIsReplacedByWhoComesLater() throws Exception {
+    void aLaterClientReplacesADeadHolder() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client dead = fixture().client("dead", SHORT_LEASE);
         Hold hold = take(dead);
@@ -58,7 +58,7 @@ abstract class CrashContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"U17", "C9"})
-    void whoOnlyInspectsFindsOutThatTheHolderIsDead() throws Exception {
+    void anInspectingClientDetectsADeadHolder() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client dead = fixture().client("dead", SHORT_LEASE);
         Client inspects = fixture().client("b");
@@ -75,7 +75,7 @@ abstract class CrashContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"U17", "C9"})
-    void whoOnlyLooksFindsOutThatTheHolderIsDead() throws Exception {
+    void aClientThatDoesNotQueueDetectsADeadHolder() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client dead = fixture().client("dead", SHORT_LEASE);
         Hold hold = take(dead);
@@ -91,7 +91,7 @@ abstract class CrashContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"U17", "C9"})
-    void whoComesBackWithLittlePatienceTakesOverFromTheDead() throws Exception {
+    void repeatedShortWaitsTakeOverFromADeadHolder() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client dead = fixture().client("dead", SHORT_LEASE);
         Hold hold = take(dead);
@@ -135,7 +135,7 @@ abstract class CrashContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("C6")
-    void nothingOfTheDeadStaysForEver() throws Exception {
+    void theClaimsOfDeadClientsAreEventuallyRemoved() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client holder = fixture().client("dead-holder", SHORT_LEASE);
         Client waiter = fixture().client("dead-waiter", SHORT_LEASE);

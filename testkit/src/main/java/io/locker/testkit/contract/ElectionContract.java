@@ -135,7 +135,7 @@ abstract class ElectionContract extends ContractPart {
 
     @Test
     @RunsOnEveryBackend
-    void whoLosesTheLeadIsToldAndItsValueIsForgotten() throws Exception {
+    void aDeposedLeaderIsNotifiedAndItsValueIsDropped() throws Exception {
         fixture().requires(Fault.PAUSE);
         Client victim = fixture().client("victim", SHORT_LEASE);
         CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
@@ -186,7 +186,7 @@ abstract class ElectionContract extends ContractPart {
 
     @Test
     @RunsOnEveryBackend
-    void theLeadIsHandedOverToWhoIsNamed() {
+    void theLeadIsHandedOverToTheNamedCandidate() {
         Election election = election("a");
         Leadership leadership = lead(election.join("a"));
         Candidate first = joinBehind(election, "first", 0);
@@ -254,7 +254,7 @@ abstract class ElectionContract extends ContractPart {
     }
 
     @Test
-    void observersAreToldInOrderAndOfTheLast() {
+    void observersGetChangesInOrderIncludingTheLast() {
         Election election = election("a");
         List<Optional<Leader>> told = new CopyOnWriteArrayList<>();
         AtomicInteger failures = new AtomicInteger();
@@ -290,7 +290,7 @@ abstract class ElectionContract extends ContractPart {
     }
 
     @Test
-    void whoIsInterruptedAndFailsStandsAgain() {
+    void anInterruptedLeaderThatFailsRejoins() {
         Election election = election("a");
         List<Leadership> led = new CopyOnWriteArrayList<>();
         Candidate candidate = election.join("a", mine -> {
@@ -352,7 +352,7 @@ abstract class ElectionContract extends ContractPart {
     }
 
     @Test
-    void whoBreaksTheLockDeposesTheLeader() throws Exception {
+    void breakingTheLockDeposesTheLeader() throws Exception {
         fixture().requires(Capability.PUSH); // else the old one hears of it later
         CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
         Election election = election("a");

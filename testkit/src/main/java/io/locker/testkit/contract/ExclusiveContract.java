@@ -79,7 +79,7 @@ abstract class ExclusiveContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"B2", "I3"})
-    void tokensGoOnAfterTheLockWasForgotten() throws Exception {
+    void tokensKeepRisingAfterTheLockWasDeleted() throws Exception {
         Client client = fixture().client("a");
         Hold before = take(client);
         before.release();
@@ -95,7 +95,7 @@ abstract class ExclusiveContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"B1", "C9"})
-    void tokensGoOnAfterEverybodyHasLeft() throws Exception {
+    void tokensKeepRisingAfterAllClientsHaveClosed() throws Exception {
         Client first = fixture().client("a");
         Hold before = take(first);
         first.locker().close();
@@ -123,7 +123,7 @@ abstract class ExclusiveContract extends ContractPart {
     }
 
     @Test
-    void aReleasedHoldIsNoLongerGood() throws Exception {
+    void aReleasedHoldIsInvalid() throws Exception {
         Hold hold = take(fixture().client("a"));
         hold.release();
 
@@ -217,7 +217,7 @@ abstract class ExclusiveContract extends ContractPart {
     }
 
     @Test
-    void whatWasDoneBeforeAReleaseIsSeenByTheNext() throws Exception {
+    void writesBeforeAReleaseAreVisibleToTheNextHolder() throws Exception {
         fixture().requiresManyWrites();
         DistributedLock lock = lockOf(fixture().client("a"));
         int[] counter = {0};
@@ -294,7 +294,7 @@ abstract class ExclusiveContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("D6")
-    void manyDescriptionsDoNotPushOutAHold() throws Exception {
+    void manyLockObjectsDoNotEvictAHold() throws Exception {
         Client client = fixture().client("a");
         Hold hold = take(client);
 
@@ -308,7 +308,7 @@ abstract class ExclusiveContract extends ContractPart {
     }
 
     @Test
-    void namesThatAreNoneAreRefused() {
+    void invalidNamesAreRefused() {
         Client client = fixture().client("a");
 
         for (String name : List.of("", " ", " a", "a ", "a\nb", "\ud83d", "x".repeat(256))) {

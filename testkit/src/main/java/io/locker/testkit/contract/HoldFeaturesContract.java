@@ -133,7 +133,7 @@ abstract class HoldFeaturesContract extends ContractPart {
     }
 
     @Test
-    void whoLostTheLockAttachesNothing() throws Exception {
+    void aLostHoldCannotAttachAValue() throws Exception {
         fixture().requires(Capability.STORE_TIME);
         Client client = fixture().client("a");
         Hold hold = take(client);
@@ -145,7 +145,7 @@ abstract class HoldFeaturesContract extends ContractPart {
     }
 
     @Test
-    void aHoldForALeastTimeStaysTakenAfterItsRelease() throws Exception {
+    void aMinimumHoldTimeOutlastsTheRelease() throws Exception {
         fixture().requires(Capability.STORE_TIME);
         Client client = fixture().client("a");
         Client other = fixture().client("b");
@@ -172,7 +172,7 @@ abstract class HoldFeaturesContract extends ContractPart {
     }
 
     @Test
-    void aHoldThatEndsByItselfKeepsTheLeastTime() throws Exception {
+    void aHoldThatExpiresKeepsItsMinimumHoldTime() throws Exception {
         fixture().requires(Capability.STORE_TIME);
         Client other = fixture().client("b");
         // The session has the same lease: on a busy machine one that is shorter may end, and free the lock, before.
@@ -206,7 +206,7 @@ abstract class HoldFeaturesContract extends ContractPart {
     }
 
     @Test
-    void whatNeedsAClockOfThePlaceIsRefusedWhereThereIsNone() throws Exception {
+    void featuresThatNeedAClockAreRefusedWithoutOne() throws Exception {
         fixture().requiresAbsenceOf(Capability.STORE_TIME);
         Client client = fixture().client("a");
 
@@ -222,7 +222,7 @@ abstract class HoldFeaturesContract extends ContractPart {
     }
 
     @Test
-    void theDeathOfTheHolderEndsTheLeastTime() throws Exception {
+    void theHoldersDeathEndsTheMinimumHoldTime() throws Exception {
         fixture().requires(Capability.STORE_TIME);
         fixture().requires(Fault.CUT_OFF);
         Client dead = fixture().client("dead", SHORT_LEASE);
@@ -236,7 +236,7 @@ abstract class HoldFeaturesContract extends ContractPart {
     }
 
     @Test
-    void whatACallbackThrowsHarmsNobody() throws Exception {
+    void anExceptionInACallbackIsHarmless() throws Exception {
         Client client = fixture().client("a");
         Hold hold = take(client);
         hold.onContended(() -> {

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 abstract class InspectionContract extends ContractPart {
 
     @Test
-    void aFreeLockHasNobody() {
+    void aFreeLockHasNoHolderOrWaiter() {
         LockInfo seen = lockOf(fixture().client("a")).inspect();
 
         assertThat(seen.name()).isEqualTo(new LockName(fixture().name()));
@@ -171,7 +171,7 @@ abstract class InspectionContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U23")
-    void whatIsNotPromisedIsNamedWhenItIsRequired() {
+    void requiringAMissingCapabilityNamesIt() {
         Locker locker = fixture().client("a").locker();
         Set<Capability> missing = EnumSet.allOf(Capability.class);
         missing.removeAll(locker.capabilities().can());

@@ -176,7 +176,7 @@ abstract class JucLockContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("D7")
-    void whoseLockWasBrokenIsNotLetInAgain() throws Exception {
+    void aThreadCannotReenterABrokenLock() throws Exception {
         Lock lock = view("a");
         Client next = fixture().client("b");
         lock.lock();
@@ -194,7 +194,7 @@ abstract class JucLockContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("D7")
-    void whoWasFrozenForTooLongIsNotLetInAgain() throws Exception {
+    void aThreadCannotReenterAfterALongPause() throws Exception {
         fixture().requires(Fault.PAUSE);
         Client victim = fixture().client("victim", SHORT_LEASE);
         Lock lock = lockOf(victim).asJucLock();
@@ -216,7 +216,7 @@ abstract class JucLockContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("D7")
-    void whoWasCutOffForTooLongIsNotLetInAgain() throws Exception {
+    void aThreadCannotReenterAfterALongOutage() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client victim = fixture().client("victim", SHORT_LEASE);
         Lock lock = lockOf(victim).asJucLock();
@@ -233,7 +233,7 @@ abstract class JucLockContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("D7")
-    void whoseClientWasClosedIsNotLetInAgain() {
+    void aThreadCannotReenterAfterItsClientHasClosed() {
         Client client = fixture().client("a");
         Lock lock = lockOf(client).asJucLock();
         lock.lock();
@@ -324,7 +324,7 @@ abstract class JucLockContract extends ContractPart {
     }
 
     @Test
-    void anInterruptBeforehandEndsTheInterruptibleWays() throws Exception {
+    void aPendingInterruptEndsTheInterruptibleMethods() throws Exception {
         Lock lock = view("a");
 
         elsewhere(() -> {

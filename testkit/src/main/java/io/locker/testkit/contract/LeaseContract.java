@@ -50,7 +50,7 @@ abstract class LeaseContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"A7", "D2"})
-    void renewalThatNeverSucceedsIsToldAndTheClientGoesOn() throws Exception {
+    void aFailingRenewalIsReportedAndTheClientContinues() throws Exception {
         fixture().requires(Fault.FAILED_BEATS);
         Client client = fixture().client("a", SHORT_LEASE);
         Hold hold = take(client);
@@ -105,7 +105,7 @@ abstract class LeaseContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"U16", "I1"})
-    void theLongestHoldEndsInSpiteOfRenewal() throws Exception {
+    void maxHoldEndsAHoldInSpiteOfRenewal() throws Exception {
         Client client = fixture().client("a");
         Duration longest = Duration.ofMillis(700);
         long begin = System.nanoTime();
@@ -139,7 +139,7 @@ abstract class LeaseContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U16")
-    void aLeaseOfItsOwnIsRenewedToo() throws Exception {
+    void aCustomLeaseIsRenewedToo() throws Exception {
         Hold hold = lockOf(fixture().client("a")).acquire(within(Await.SOON).lease(SHORT_LEASE));
 
         Await.staysValid(SHORT_LEASE.multipliedBy(2), hold);
@@ -150,7 +150,7 @@ abstract class LeaseContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U16")
-    void aLeaseOfItsOwnSaysHowFastOthersRecover() throws Exception {
+    void aCustomLeaseDeterminesHowFastOthersRecover() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client client = fixture().client("a");
         Hold hold = lockOf(client).acquire(within(Await.SOON).lease(SHORT_LEASE));
@@ -163,7 +163,7 @@ abstract class LeaseContract extends ContractPart {
     }
 
     @Test
-    void dangerIsToldBeforeTheLoss() throws Exception {
+    void onDangerFiresBeforeTheLoss() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         // The warning has a third of the lease to arrive, and a heartbeat may be late by almost as much.
         Duration lease = SHORT_LEASE.multipliedBy(4);
@@ -181,7 +181,7 @@ abstract class LeaseContract extends ContractPart {
     }
 
     @Test
-    void noDangerIsToldAfterTheRelease() throws Exception {
+    void onDangerDoesNotFireAfterTheRelease() throws Exception {
         Client client = fixture().client("a", SHORT_LEASE);
         Hold hold = take(client);
         AtomicInteger told = new AtomicInteger();

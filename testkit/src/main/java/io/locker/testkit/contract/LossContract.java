@@ -42,7 +42,7 @@ abstract class LossContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"A6", "U1", "U5", "U17"})
-    void whoIsCutOffIsToldBeforeTheNextHolds() throws Exception {
+    void aCutOffHolderLearnsOfItsLossBeforeTheNextGrant() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client victim = victim();
         Hold hold = take(victim);
@@ -69,7 +69,7 @@ abstract class LossContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"A9", "U1"})
-    void theFirstLookAfterAPauseIsFalse() throws Exception {
+    void theFirstCheckAfterAPauseFails() throws Exception {
         fixture().requires(Fault.PAUSE);
         Client victim = victim();
         Hold hold = take(victim);
@@ -125,7 +125,7 @@ abstract class LossContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"D1", "D3", "U7", "I2"})
-    void whoLostTheLockCannotReleaseTheNextHolder() throws Exception {
+    void aLostHoldCannotReleaseItsSuccessor() throws Exception {
         Client victim = victim();
         Hold hold = take(victim);
         long token = hold.token().value();
@@ -170,7 +170,7 @@ abstract class LossContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"A5", "C9"})
-    void whoLostTheLockMayTakeItAgain() throws Exception {
+    void aClientCanAcquireALostLockAgain() throws Exception {
         fixture().requires(Fault.PAUSE);
         Client victim = victim();
         Hold old = take(victim);
@@ -237,7 +237,7 @@ abstract class LossContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("A6")
-    void whoWaitsInAClientThatClosesIsNotHandedWhatItGivesBack() throws Exception {
+    void aClosingClientDoesNotGrantLocksToItsOwnWaiters() throws Exception {
         Client client = fixture().client("a");
         Hold hold = take(client);
         List<CompletableFuture<Hold>> waiting = new ArrayList<>();
@@ -259,7 +259,7 @@ abstract class LossContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("E5")
-    void whoAsksAClosedClientIsToldSo() {
+    void aClosedClientRefusesCalls() {
         Client client = fixture().client("a");
         client.locker().close();
 
@@ -272,7 +272,7 @@ abstract class LossContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U1")
-    void aLossThatIsOverIsToldToWhoAsksLater() throws Exception {
+    void aListenerAddedAfterALossIsNotified() throws Exception {
         Client client = fixture().client("a");
         Hold hold = take(client);
         client.locker().close();

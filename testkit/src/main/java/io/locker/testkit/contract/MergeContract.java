@@ -82,7 +82,7 @@ abstract class MergeContract extends ContractPart {
     }
 
     @Test
-    void eachGetsHisOwnResultAndNoneIsLost() throws Exception {
+    void eachCallerGetsItsOwnResult() throws Exception {
         int each = 25;
         List<CompletableFuture<List<Integer>>> callers = new ArrayList<>();
         for (String who : List.of("a", "b", "c")) {
@@ -111,7 +111,7 @@ abstract class MergeContract extends ContractPart {
     }
 
     @Test
-    void whatWaitsIsDoneTogether() throws Exception {
+    void waitingOperationsShareABatch() throws Exception {
         Hesitant holder = new Hesitant(1);
         CompletableFuture<Integer> first = point(fixture().client("a"), holder).submitAsync(1);
         holder.awaitApplied(1);
@@ -132,14 +132,14 @@ abstract class MergeContract extends ContractPart {
     }
 
     @Test
-    void aHolderThatDiesBeforeItTellsHandsOnWithTheSameIds() throws Exception {
+    void aDeadHoldersUnreportedWorkIsRepeatedWithItsIds() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         handOnAfter(
                 client -> client.faults().cutOff(), client -> client.faults().reconnect());
     }
 
     @Test
-    void aHolderThatIsFrozenBeforeItTellsHandsOnWithTheSameIds() throws Exception {
+    void aFrozenHoldersUnreportedWorkIsRepeatedWithItsIds() throws Exception {
         fixture().requires(Fault.PAUSE);
         handOnAfter(client -> client.faults().pause(), client -> client.faults().resume());
     }
@@ -164,7 +164,7 @@ abstract class MergeContract extends ContractPart {
     }
 
     @Test
-    void whoClosesTellsThoseWhoseWorkIsDone() throws Exception {
+    void aClosingClientDeliversFinishedResults() throws Exception {
         Client closes = fixture().client("closes");
         Hesitant holder = new Hesitant(1, 10);
         Applied applied = applyForAnother(closes, holder);

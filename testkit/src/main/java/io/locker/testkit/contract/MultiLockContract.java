@@ -82,7 +82,7 @@ abstract class MultiLockContract extends ContractPart {
     }
 
     @Test
-    void aCircleOfTwoClientsIsFoundOrEndsAtTheDeadline() throws Exception {
+    void aDeadlockOfTwoClientsIsFoundOrTimesOut() throws Exception {
         fixture().requires(Capability.FIFO);
         Client x = fixture().client("x");
         Client y = fixture().client("y");
@@ -134,7 +134,7 @@ abstract class MultiLockContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U20")
-    void whoWouldCloseACircleOfWaitingIsToldTheCircle() throws Exception {
+    void aClaimThatWouldDeadlockIsShownTheCycle() throws Exception {
         fixture().requires(Capability.DEADLOCK_SEARCH);
         Client one = fixture().client("x");
         Client other = fixture().client("y");
@@ -161,7 +161,7 @@ abstract class MultiLockContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U20")
-    void aCircleWithinOneClientIsFoundEverywhere() throws Exception {
+    void aDeadlockWithinOneClientIsFoundOnEveryBackend() throws Exception {
         fixture().requires(Capability.FIFO);
         Client client = fixture().client("x");
         AcquireOptions first = within(Await.SOON).actor("request 1");
@@ -215,7 +215,7 @@ abstract class MultiLockContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U20")
-    void ordersThatCrossNeverBlockEachOther() throws Exception {
+    void oppositeOrdersOfNamesNeverDeadlock() throws Exception {
         fixture().requiresManyWrites();
         List<CompletableFuture<Integer>> workers = new ArrayList<>();
         int[] inside = {0};

@@ -175,7 +175,7 @@ abstract class ProcessContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"B1", "B3", "U2"})
-    void tokensGoOnAfterEveryProcessWasKilled() {
+    void tokensKeepRisingAfterEveryProcessWasKilled() {
         fixture().requires(Capability.DURABLE);
         fixture().leavesSomethingToClear();
         long before = 0;
@@ -191,7 +191,7 @@ abstract class ProcessContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"H2", "C6"})
-    void processesThatEndInOrderLeaveNothing() {
+    void processesThatExitNormallyLeaveNothing() {
         LockTakerProcess one = process("one", ContractFixture.LONG_LEASE);
         LockTakerProcess other = process("other", ContractFixture.LONG_LEASE);
         hold(one);

@@ -150,7 +150,7 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"E3", "E4"})
-    void aLateClaimOfWhoGaveUpLeavesNoOrphan() throws Exception {
+    void aLateClaimOfACallerThatGaveUpLeavesNoOrphan() throws Exception {
         fixture().requires(Fault.LATE_WRITES);
         Client observer = fixture().client("observer");
         Hold before = take(observer);
@@ -186,7 +186,7 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"D2", "U24"})
-    void afterAReleaseWithoutAnAnswerAllGoesOn() throws Exception {
+    void theLockStaysUsableAfterAnUnansweredRelease() throws Exception {
         fixture().requires(Fault.LOST_REPLIES);
         Client client = fixture().client("a");
         Client other = fixture().client("b");
@@ -204,7 +204,7 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"D2", "U24"})
-    void aReleaseThatDidNotGetThroughIsMadeUpFor() throws Exception {
+    void aFailedReleaseIsRepeated() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client client = fixture()
                 .client(LockerOptions.defaults()
@@ -223,7 +223,7 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("H3")
-    void withoutTheBackendAnAcquireFailsInTimeAndWithoutHaste() throws Exception {
+    void inAnOutageAnAcquireBacksOffAndFailsInTime() throws Exception {
         fixture().requires(Fault.CUT_OFF, Fault.COUNTED_CALLS);
         Client client = fixture().client("a");
         take(client).release();
@@ -243,7 +243,7 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U27")
-    void theTimeToWaitIsAlsoForReachingTheBackend() throws Exception {
+    void theWaitTimeAlsoCoversReachingTheBackend() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client client = fixture().client("a");
         client.faults().cutOff();
@@ -259,7 +259,7 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("U27")
-    void whoLosesItsPlaceInLineIsGivenANewOneWithinItsTime() throws Exception {
+    void aWaiterThatLosesItsPlaceQueuesAgainWithinItsLimit() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Hold hold = take(fixture().client("a"));
         Client waiter = fixture().client(LockerOptions.defaults().withLease(LATE.multipliedBy(2)));
@@ -329,7 +329,7 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("E6")
-    void whatWasGrantedIsSeenByAll() throws Exception {
+    void aGrantIsVisibleToAllClients() throws Exception {
         Client holder = fixture().client("a");
         Client observer = fixture().client("b");
         for (int i = 0; i < 20; i++) {
@@ -359,14 +359,14 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("E3")
-    void aFreeLockIsHadThoughTheAnswerIsLate() throws Exception {
+    void aFreeLockIsGrantedDespiteALateResponse() throws Exception {
         Client client = slow("a");
 
         isGood(client, lockOf(client).acquire(within(SHORT)));
     }
 
     @Test
-    void aFreeLockIsHadThoughTheFirstAnswersAreLate() throws Exception {
+    void aFreeLockIsGrantedDespiteLateFirstResponses() throws Exception {
         fixture().requires(Fault.SLOW_REPLIES);
         Client client = fixture().client("a");
         client.faults().delayReplies(SLOW);
@@ -375,28 +375,28 @@ abstract class RetryContract extends ContractPart {
     }
 
     @Test
-    void aFutureHasAFreeLockThoughTheAnswerIsLate() throws Exception {
+    void aFutureGetsAFreeLockDespiteALateResponse() throws Exception {
         Client client = slow("a");
 
         isGood(client, Await.get(lockOf(client).acquireAsync(within(SHORT))));
     }
 
     @Test
-    void anAttemptHasAFreeLockThoughTheAnswerIsLate() throws Exception {
+    void aTryGetsAFreeLockDespiteALateResponse() throws Exception {
         Client client = slow("a");
 
         isGood(client, lockOf(client).tryAcquire().orElseThrow());
     }
 
     @Test
-    void whoLooksAgainHasAFreeLockThoughTheAnswerIsLate() throws Exception {
+    void pollingGetsAFreeLockDespiteALateResponse() throws Exception {
         Client client = slow("a");
 
         isGood(client, lockOf(client).acquire(within(SHORT).waiting(Waiting.poll(Duration.ofMillis(10)))));
     }
 
     @Test
-    void aTicketHasAFreeLockThoughTheAnswerIsLate() throws Exception {
+    void aTicketGetsAFreeLockDespiteALateResponse() throws Exception {
         fixture().requires(Capability.FIFO);
         Client client = slow("a");
 
@@ -407,7 +407,7 @@ abstract class RetryContract extends ContractPart {
     }
 
     @Test
-    void freePermitsAreHadThoughTheAnswerIsLate() throws Exception {
+    void freePermitsAreGrantedDespiteALateResponse() throws Exception {
         fixture().requires(Capability.SHARED);
         Client client = slow("a");
         DistributedSemaphore semaphore = client.locker().semaphore(fixture().name(), 2);
@@ -416,7 +416,7 @@ abstract class RetryContract extends ContractPart {
     }
 
     @Test
-    void severalFreeLocksAreHadThoughTheAnswersAreLate() throws Exception {
+    void severalFreeLocksAreGrantedDespiteLateResponses() throws Exception {
         Client client = slow("a");
 
         try (MultiHold holds =
@@ -446,7 +446,7 @@ abstract class RetryContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("E3")
-    void whoHearsNothingIsToldThatNothingIsKnown() throws Exception {
+    void aMissingResponseIsReportedAsAnUnknownOutcome() throws Exception {
         fixture().requires(Fault.SLOW_REPLIES);
         Client client = fixture()
                 .client(LockerOptions.defaults()

@@ -182,7 +182,7 @@ abstract class ScaleContract extends ContractPart {
     @Test
     @RunsOnEveryBackend
     @DetectsKnownFault("H2")
-    void closingInTheMiddleOfEverythingIsInOrder() throws Exception {
+    void aClientCanCloseUnderLoad() throws Exception {
         for (int round = 0; round < 5; round++) {
             Client client = fixture().client("closes-" + round);
             Client other = fixture().client("other-" + round);

@@ -84,7 +84,7 @@ abstract class SemaphoreContract extends ContractPart {
 
     @Test
     @DetectsKnownFault({"F1", "U21"})
-    void permitsOfTheDeadComeBack() throws Exception {
+    void thePermitsOfADeadClientAreFreed() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client dead = fixture().client("dead", SHORT_LEASE);
         Hold two = take(permits(dead), 2);
@@ -122,7 +122,7 @@ abstract class SemaphoreContract extends ContractPart {
     }
 
     @Test
-    void whoGivesUpLetsTheNextOneIn() throws Exception {
+    void aWaiterThatGivesUpLetsTheNextOneIn() throws Exception {
         Client a = fixture().client("a");
         Hold one = take(permits(a), 1);
         CompletableFuture<Hold> large = queueUp(fixture().client("large"), 3, 0);
@@ -150,7 +150,7 @@ abstract class SemaphoreContract extends ContractPart {
     }
 
     @Test
-    void numbersThatMakeNoSenseAreRefused() {
+    void invalidNumbersOfPermitsAreRefused() {
         Client a = fixture().client("a");
 
         assertThatIllegalArgumentException().isThrownBy(() -> permits(a).acquire(0));

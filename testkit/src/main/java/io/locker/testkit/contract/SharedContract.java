@@ -115,7 +115,7 @@ abstract class SharedContract extends ContractPart {
     }
 
     @Test
-    void oneUpdaterStandsBesideReadersAndNoOther() throws Exception {
+    void anUpdateHoldAdmitsReadersButNoSecondUpdateHold() throws Exception {
         Hold reader = take(reads(fixture().client("a")));
         Hold updater = take(updates(fixture().client("u")));
         Client other = fixture().client("v");

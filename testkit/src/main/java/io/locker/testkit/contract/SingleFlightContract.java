@@ -69,7 +69,7 @@ abstract class SingleFlightContract extends ContractPart {
     }
 
     @Test
-    void aFailureIsToldToAll() {
+    void aFailureReachesAllCallers() {
         List<CompletableFuture<String>> all = fourAsk(() -> {
             throw new IllegalStateException("planned");
         });

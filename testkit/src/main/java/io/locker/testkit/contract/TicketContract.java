@@ -68,7 +68,7 @@ abstract class TicketContract extends ContractPart {
     }
 
     @Test
-    void ticketsThatAreDrawnAtOneMomentHaveNumbersOfTheirOwn() throws Exception {
+    void concurrentTicketsHaveDifferentNumbers() throws Exception {
         Hold hold = take(fixture().client("holder"));
         List<Client> clients = List.of(fixture().client("t0"), fixture().client("t1"));
         Client observer = fixture().client("observer");
@@ -165,7 +165,7 @@ abstract class TicketContract extends ContractPart {
     }
 
     @Test
-    void aTicketThatNobodyCameForIsGivenBack() throws Exception {
+    void anUncollectedTicketIsReleased() throws Exception {
         Client client = fixture().client("a");
         Ticket ticket = draw(client);
         Await.until("the ticket is granted", () -> !lockOf(client).inspect().isFree());
@@ -214,7 +214,7 @@ abstract class TicketContract extends ContractPart {
     }
 
     @Test
-    void whoseTimeIsUpBeforeThereIsANumberIsToldSo() throws Exception {
+    void aTicketCanTimeOutBeforeItHasANumber() throws Exception {
         fixture().requires(Fault.SLOW_REPLIES);
         Client holder = fixture().client("a");
         Hold hold = take(holder);

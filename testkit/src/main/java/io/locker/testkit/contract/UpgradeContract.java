@@ -69,7 +69,7 @@ abstract class UpgradeContract extends ContractPart {
     }
 
     @Test
-    void thatTakesTooLongSaysWhoReads() throws Exception {
+    void anUpgradeThatTimesOutNamesTheReaders() throws Exception {
         Client a = fixture().client("a");
         Hold reader = take(reads(a));
         Hold updater = take(updates(fixture().client("u")));
@@ -91,7 +91,7 @@ abstract class UpgradeContract extends ContractPart {
     }
 
     @Test
-    void thatMustNotWaitLeavesTheReadersAlone() throws Exception {
+    void anUpgradeWithoutAWaitLeavesTheReadersAlone() throws Exception {
         Client a = fixture().client("a");
         Hold reader = take(reads(a));
         Hold updater = take(updates(fixture().client("u")));
@@ -112,7 +112,7 @@ abstract class UpgradeContract extends ContractPart {
     }
 
     @Test
-    void thatIsShortFindsOutThatTheReaderIsDead() throws Exception {
+    void anUpgradeWithAShortWaitDetectsADeadReader() throws Exception {
         fixture().requires(Fault.CUT_OFF);
         Client dying = fixture().client("dying", SHORT_LEASE);
         Hold lost = take(reads(dying));
@@ -131,7 +131,7 @@ abstract class UpgradeContract extends ContractPart {
     }
 
     @Test
-    void isEitherHadInTimeOrNotAtAll() throws Exception {
+    void anUpgradeSucceedsInTimeOrNotAtAll() throws Exception {
         Client a = fixture().client("a");
         Client u = fixture().client("u");
         for (int round = 0; round < ROUNDS; round++) {
@@ -157,7 +157,7 @@ abstract class UpgradeContract extends ContractPart {
     }
 
     @Test
-    void thatGotNoAnswerIsGivenBack() throws Exception {
+    void anUnansweredUpgradeIsUndone() throws Exception {
         fixture().requires(Fault.LOST_REPLIES);
         Client a = fixture().client("a");
         Client u = fixture().client("u");
@@ -225,7 +225,7 @@ abstract class UpgradeContract extends ContractPart {
     }
 
     @Test
-    void leavesOtherThreadsWhatTheyMayDo() throws Exception {
+    void otherThreadsCanUseTheHoldDuringAnUpgrade() throws Exception {
         Client a = fixture().client("a");
         Hold reader = take(reads(a));
         Hold updater = take(updates(fixture().client("u")));

@@ -115,7 +115,7 @@ abstract class WaitingContract extends ContractPart {
     }
 
     @Test
-    void noTimeAtAllLooksOnce() throws Exception {
+    void aWaitOfZeroTriesOnce() throws Exception {
         Client client = fixture().client("a");
         Hold hold = lockOf(client).acquire(within(Duration.ZERO));
 
@@ -126,7 +126,7 @@ abstract class WaitingContract extends ContractPart {
 
     @Test
     @DetectsKnownFault("E3")
-    void whoGaveUpIsNotGrantedLater() throws Exception {
+    void aWaiterThatGaveUpIsNotGrantedLater() throws Exception {
         Client holder = fixture().client("a");
         Client hasty = fixture().client("b");
         for (int round = 0; round < 40; round++) {
@@ -336,7 +336,7 @@ abstract class WaitingContract extends ContractPart {
     @Test
     @RunsOnEveryBackend
     @DetectsKnownFault("C7")
-    void amongManyWhoAskAllTheTimeNobodyStarves() throws Exception {
+    void noWaiterStarvesUnderConstantContention() throws Exception {
         fixture().requires(Capability.FIFO);
         List<CompletableFuture<Integer>> busy = new ArrayList<>();
         // A head start on a kept lock would count thousands of turns for which nobody waited.
@@ -386,7 +386,7 @@ abstract class WaitingContract extends ContractPart {
     @Test
     @RunsOnEveryBackend
     @DetectsKnownFault({"C2", "U11"})
-    void aLostWakeUpCostsALookNotALease() throws Exception {
+    void aLostWakeUpCostsAPollAndNotALease() throws Exception {
         fixture().requires(Fault.LOST_WAKE_UPS);
         Client waiter = fixture().client("b");
         waiter.faults().dropWakeUps(true);
@@ -401,7 +401,7 @@ abstract class WaitingContract extends ContractPart {
     }
 
     @Test
-    void lookingAgainLeavesNoTraceAndComesAfterTheQueue() throws Exception {
+    void pollingLeavesNoTraceAndYieldsToTheQueue() throws Exception {
         Client holder = fixture().client("a");
         Hold hold = take(holder);
         CompletableFuture<Hold> looks = fixture()
@@ -422,7 +422,7 @@ abstract class WaitingContract extends ContractPart {
     }
 
     @Test
-    void whoLooksAgainGivesUpInTime() throws Exception {
+    void aPollingWaiterTimesOut() throws Exception {
         Hold hold = take(fixture().client("a"));
         Client other = fixture().client("b");
 
@@ -435,7 +435,7 @@ abstract class WaitingContract extends ContractPart {
     }
 
     @Test
-    void whoLooksAgainIsToldOfTheEndOfTheClient() throws Exception {
+    void closingTheClientEndsAPollingWait() throws Exception {
         Hold hold = take(fixture().client("a"));
         Client other = fixture().client("b");
         CompletableFuture<Hold> turn =
@@ -453,7 +453,7 @@ abstract class WaitingContract extends ContractPart {
     }
 
     @Test
-    void aFutureThatIsTooLateFailsLikeTheCall() throws Exception {
+    void aFutureTimesOutLikeTheBlockingCall() throws Exception {
         Hold hold = take(fixture().client("a"));
         CompletableFuture<Hold> turn = lockOf(fixture().client("b")).acquireAsync(within(Duration.ofMillis(50)));
 

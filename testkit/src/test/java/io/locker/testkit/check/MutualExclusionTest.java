@@ -71,7 +71,7 @@ final class MutualExclusionTest {
         }
 
         @Test
-        void comingWhileAnotherIsInsideIsCaught() {
+        void anAccessDuringAnotherIsCaught() {
             List<ResourceAccess> log =
                     List.of(access(1, 5, Kind.ENTER), access(2, 6, Kind.ENTER), access(3, 6, Kind.LEAVE));
 

@@ -66,7 +66,7 @@ final class OrderTest {
         private final ObservedHold present = hold("present", 2048, 21, 30);
 
         @Test
-        void whomTheServerForgotMayPassItsLockOn() {
+        void aHolderThatTheServerForgotMayStillHandOver() {
             assertThat(TokenOrder.afterLosses(List.of(grant, present, hold("forgotten", 1025, 40, 50))))
                     .isEmpty();
         }
@@ -122,7 +122,7 @@ final class OrderTest {
         }
 
         @Test
-        void whoAskedAtTheSameTimeMayGoInAnyOrder() {
+        void simultaneousClaimsMayBeGrantedInAnyOrder() {
             assertThat(FifoOrder.check(List.of(waited("b", 2, 6, 20), waited("a", 1, 3, 30)), 0))
                     .isEmpty();
         }
@@ -162,14 +162,14 @@ final class OrderTest {
     class Shares {
 
         @Test
-        void sharesNearTheMiddleAreGood() {
+        void nearlyEqualSharesPass() {
             List<ObservedHold> holds = List.of(hold("a", 1, 1, 2), hold("b", 2, 3, 4), hold("a", 3, 5, 6));
 
             assertThat(FairShare.check(holds, List.of("a", "b"), 0.5)).isEmpty();
         }
 
         @Test
-        void whoNeverHeldIsCaught() {
+        void aClientThatNeverGotTheLockIsCaught() {
             List<ObservedHold> holds = List.of(hold("a", 1, 1, 2), hold("b", 2, 3, 4));
 
             assertThat(FairShare.check(holds, List.of("a", "b", "c"), 0.1))

@@ -26,7 +26,7 @@ class DocumentFuzzTest {
     }
 
     @Test
-    void theSeedsMakeSense() {
+    void theSeedsAreValid() {
         List<String> seeds = documents()
                 .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
                 .toList();

@@ -30,7 +30,7 @@ class SnapshotFuzzTest {
     }
 
     @Test
-    void theSeedsMakeSense() {
+    void theSeedsAreValid() {
         assertThat(snapshots().map(SnapshotFuzzTest::read)).hasSize(2);
     }
 

@@ -16,7 +16,7 @@ class CallBytesFuzzTest {
     }
 
     @Test
-    void theSeedsMakeSense() {
+    void theSeedsAreValid() {
         assertThat(WireSeeds.calls().map(calls -> ServiceCallCodec.read(calls.getCalls(0))))
                 .hasSizeGreaterThan(10);
     }

@@ -16,7 +16,7 @@ class ServiceMessageBytesFuzzTest {
     }
 
     @Test
-    void theSeedsMakeSense() {
+    void theSeedsAreValid() {
         // All but the welcome, which is no word of the service's.
         assertThat(WireSeeds.words().filter(words -> ServiceMessageCodec.read(words.getWords(0)) != null))
                 .hasSizeGreaterThan(30);

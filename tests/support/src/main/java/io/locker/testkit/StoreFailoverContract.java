@@ -84,7 +84,7 @@ public abstract class StoreFailoverContract {
 
     @Test
     @Tag("slow")
-    final void tokensGoOnAfterTheOnlyServerWasKilled() throws Exception {
+    final void tokensKeepRisingAfterTheOnlyServerWasKilled() throws Exception {
         underLoad(1, cluster -> {
             TestServer server = cluster.leader();
             server.kill();

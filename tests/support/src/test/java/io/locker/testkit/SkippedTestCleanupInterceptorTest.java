@@ -82,7 +82,7 @@ final class SkippedTestCleanupInterceptorTest {
     }
 
     @Test
-    void whatWasNeverMadeNeedsNoTidyingUp() {
+    void aSkippedTestNeedsNoCleanUp() {
         assertThat(run(NeverMade.class).getTestsAbortedCount()).isOne();
     }
 

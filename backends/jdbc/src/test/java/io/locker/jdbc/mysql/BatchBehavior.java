@@ -560,7 +560,7 @@ abstract class BatchBehavior {
     }
 
     @Test
-    void anOlderDatabaseWorksAndOnlyItsInstallerAddsToIt() throws Exception {
+    void anOlderSchemaWorksAndOnlyItsInstallerUpgradesIt() throws Exception {
         schema.run("drop procedure locker_swap_batch", "drop procedure locker_swap_uncontended");
         try (StoreBackend store = MysqlTestSchema.open(schema.address(restrictedUser()), Await.EVENTUALLY)) {
             cycleOnThreads(store);

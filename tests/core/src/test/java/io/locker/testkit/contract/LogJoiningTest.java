@@ -122,7 +122,7 @@ final class LogJoiningTest {
     }
 
     @Test
-    void whoWaitsForANewcomerIsToldHowFarItHasCome() throws Exception {
+    void aCallerIsToldHowFarAJoiningClientHasCaughtUp() throws Exception {
         for (int i = 0; i < 100; i++) {
             first.lock("a").acquire().release();
         }
@@ -195,7 +195,7 @@ final class LogJoiningTest {
     }
 
     @Test
-    void whoDoesNotKnowAnEntryIsToldAndTakesNoPartAnyMore() throws Exception {
+    void anUnknownEntryStopsTheClientWithAnError() throws Exception {
         Hold hold = first.lock("a").acquire();
 
         raw.append("locker-log 2 later 1\ndance a");
@@ -209,7 +209,7 @@ final class LogJoiningTest {
     }
 
     @Test
-    void whoMayWaitForLongIsToldAtOnceWhatWaitingDoesNotMend() throws Exception {
+    void aPermanentFailureEndsALongWaitAtOnce() throws Exception {
         Hold hold = first.lock("a").acquire();
         raw.append("locker-log 2 later 1\ndance a");
         Await.get(hold.lost());

@@ -68,7 +68,7 @@ final class LogPartitionsTest {
     }
 
     @Test
-    void aNameExcludesOthersWhereverItsPlaceIs() throws Exception {
+    void aLockExcludesOthersInEveryPartition() throws Exception {
         Locker one = client();
         Locker other = client();
 

@@ -139,7 +139,7 @@ class HoldLoggingTest {
     }
 
     @Test
-    void whatIsReleasedOrConvertedIsNotLogged() throws Exception {
+    void aReleasedOrConvertedHoldIsNotLogged() throws Exception {
         lock.acquire().close();
         Hold looking = lock.update().acquire();
         Hold writing = looking.upgrade();
@@ -217,7 +217,7 @@ class HoldLoggingTest {
     }
 
     @Test
-    void whoWaitsToUpgradeForAReaderOfItsOwnIsLogged() throws Exception {
+    void anUpgradeThatWaitsForItsOwnReaderIsLogged() throws Exception {
         Hold reader = lock.shared().acquire();
         Hold updater = lock.update().acquire();
         CompletableFuture<Hold> writer = CompletableFuture.supplyAsync(() -> {

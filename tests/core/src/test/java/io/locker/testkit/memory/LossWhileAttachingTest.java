@@ -20,7 +20,7 @@ final class LossWhileAttachingTest {
     private static final int ATTEMPTS = 4_000;
 
     @Test
-    void isToldAsALoss() throws Exception {
+    void aLossDuringAnAttachIsReportedAsALoss() throws Exception {
         LockerOptions options = LockerOptions.defaults().withTime(PauseFreeTime.INSTANCE);
         try (Locker holder = Locker.open("memory:loss-while-attaching", options);
                 Locker admin = Locker.open("memory:loss-while-attaching", options)) {

@@ -85,7 +85,7 @@ final class LostReleaseTest {
     }
 
     @Test
-    void isMadeAgainWhenTheConnectionIsNew() throws InterruptedException {
+    void isRepeatedAfterAReconnect() throws InterruptedException {
         Hold other = loseARelease(AcquireOptions.defaults());
 
         listeners.forEach(WakeListener::gap);
@@ -95,7 +95,7 @@ final class LostReleaseTest {
     }
 
     @Test
-    void isMadeAgainHoweverManyLocksFollowedItWithinASecond() throws InterruptedException {
+    void isRepeatedHoweverManyLocksFollowedWithinASecond() throws InterruptedException {
         Hold hold = locker.lock(NAME.value()).acquire();
         String held = store.read(NAME).document();
         hold.close();
@@ -112,7 +112,7 @@ final class LostReleaseTest {
     }
 
     @Test
-    void isMadeAgainWhenTheClientSweepsTheLock() throws InterruptedException {
+    void isRepeatedWhenTheClientSweepsTheLock() throws InterruptedException {
         Hold other = loseARelease(AcquireOptions.defaults());
 
         Await.until("the lock is free", () -> {
@@ -124,7 +124,7 @@ final class LostReleaseTest {
     }
 
     @Test
-    void isMadeAgainWhenAFirstWaiterComes() throws Exception {
+    void isRepeatedWhenAFirstWaiterComes() throws Exception {
         loseARelease(AcquireOptions.defaults());
 
         try (Locker waiter = Locker.open(address, LockerOptions.defaults().withTime(time))) {
@@ -134,7 +134,7 @@ final class LostReleaseTest {
     }
 
     @Test
-    void isMadeAgainWhenItsClientTakesTheLock() throws Exception {
+    void isRepeatedWhenItsClientTakesTheLock() throws Exception {
         loseARelease(AcquireOptions.defaults());
 
         assertThat(Await.get(locker.lock(NAME.value()).acquireAsync()).isValid())
@@ -155,7 +155,7 @@ final class LostReleaseTest {
     }
 
     @Test
-    void keepsTheRestOfItsLeastTime() throws InterruptedException {
+    void keepsTheRestOfItsMinimumHoldTime() throws InterruptedException {
         loseARelease(AcquireOptions.defaults().holdAtLeast(Duration.ofMinutes(10)));
         long lost = store.read(NAME).revision();
 

@@ -61,7 +61,7 @@ final class ConnectionLossTest {
     }
 
     @Test
-    void aHoldOutlivesItsLine() throws Exception {
+    void aHoldOutlivesItsConnection() throws Exception {
         Hold hold = take(a);
 
         service.endConnections();
@@ -71,7 +71,7 @@ final class ConnectionLossTest {
     }
 
     @Test
-    void whoWaitsHearsAGrantThatWasMadeWhileItHadNoLine() throws Exception {
+    void aWaiterLearnsOfAGrantMadeWhileItWasDisconnected() throws Exception {
         Hold hold = take(a);
         Ticket ticket = b.lock("a").takeTicket();
 
@@ -82,7 +82,7 @@ final class ConnectionLossTest {
     }
 
     @Test
-    void allGoOnWhereTheServiceStartsAgain() throws Exception {
+    void clientsContinueAfterARestartOfTheService() throws Exception {
         Hold hold = take(a);
         CompletableFuture<Hold> turn = b.lock("a").acquireAsync();
         Await.until("it waits", () -> b.lock("a").inspect().waiters().size() == 1);
@@ -96,7 +96,7 @@ final class ConnectionLossTest {
     }
 
     @Test
-    void anAnswerThatIsLostWithItsLineIsAskedForAgain() throws Exception {
+    void aRequestIsResentIfItsConnectionLosesTheReply() throws Exception {
         take(a).release();
         for (int i = 0; i < 20; i++) {
             service.dropWhatIsSaidNext();
@@ -108,7 +108,7 @@ final class ConnectionLossTest {
     }
 
     @Test
-    void aLineThatSaysNothingIsLeft() throws Exception {
+    void aSilentConnectionIsReplaced() throws Exception {
         take(a).release();
         service.holdBack(true);
         CompletableFuture<Hold> turn = a.lock("a").acquireAsync();
@@ -136,7 +136,7 @@ final class ConnectionLossTest {
     }
 
     @Test
-    void aServiceThatIsGoneFailsWhoAsksAndServesWhoAsksLater() throws Exception {
+    void callsFailDuringAnOutageAndSucceedAfterIt() throws Exception {
         service.beUnreachable(true);
         assertThatThrownBy(() -> a.lock("a").tryAcquire()).isInstanceOf(BackendUnavailableException.class);
         assertThatThrownBy(() -> a.lock("a").inspect()).isInstanceOf(BackendUnavailableException.class);
@@ -148,7 +148,7 @@ final class ConnectionLossTest {
     }
 
     @Test
-    void manyEndsOfLinesInTheMiddleOfEverythingLoseNothing() throws Exception {
+    void repeatedDisconnectionsUnderLoadLoseNothing() throws Exception {
         long end = System.nanoTime() + Duration.ofSeconds(4).toNanos();
         List<CompletableFuture<Integer>> workers = new ArrayList<>();
         for (Locker client : List.of(a, b, client())) {

@@ -53,7 +53,7 @@ final class MemoryServiceTest extends ServiceContract {
         }
 
         @Test
-        void theEndOfAllLinesIsTold() {
+        void theEndOfEachConnectionIsReported() {
             service.endConnections();
 
             Await.until("it is told", talk::isOver);
@@ -61,7 +61,7 @@ final class MemoryServiceTest extends ServiceContract {
         }
 
         @Test
-        void whatIsDroppedWasCarriedOut() {
+        void aCommandWhoseReplyIsDroppedWasExecuted() {
             String session = talk.open(LONG);
             service.dropWhatIsSaidNext();
 
@@ -73,7 +73,7 @@ final class MemoryServiceTest extends ServiceContract {
         }
 
         @Test
-        void whatIsHeldBackIsSaidLater() {
+        void aWithheldMessageIsDeliveredLater() {
             String session = talk.open(LONG);
             service.holdBack(true);
             long call = talk.say(id -> new ExecuteCommand(id, ManualServiceClient.acquire(session, 1, LOCK)));
@@ -95,7 +95,7 @@ final class MemoryServiceTest extends ServiceContract {
         }
 
         @Test
-        void aStartOrANewTermGivesSessionsTheirWholeTimeAnew() {
+        void aRestartOrANewTermRenewsAllLeases() {
             ManualHeartbeats life = new ManualHeartbeats(LEASE);
             String session = talk.open(LEASE);
             for (int i = 0; i < 4; i++) {

@@ -25,7 +25,7 @@ final class SimulationTest {
 
         @Test
         @Timeout(value = 1, unit = TimeUnit.HOURS) // for the seeds of the full build
-        void muchHappensAndNothingThatMustNot() {
+        void variedRunsViolateNoInvariant() {
             long start = System.nanoTime();
             Tally tally = new SimulationBatch(0, SEEDS).run();
             System.out.println(tally.summary(Duration.ofNanos(System.nanoTime() - start)));

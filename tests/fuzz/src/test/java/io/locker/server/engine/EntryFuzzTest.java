@@ -31,7 +31,7 @@ class EntryFuzzTest {
     }
 
     @Test
-    void theSeedsMakeSense() {
+    void theSeedsAreValid() {
         assertThat(entries().map(ServerLogEntry::decode)).hasSize(3);
     }
 

@@ -12,7 +12,7 @@ class RandomBytesTest {
     private static final int ROUNDS = 20_000;
 
     @Test
-    void theSeedsMakeSense() {
+    void theSeedsAreValid() {
         for (String seed : HttpSeeds.ALL) {
             assertThat(RequestByteDecoder.decode(seed.getBytes(StandardCharsets.UTF_8)))
                     .singleElement()
@@ -22,7 +22,7 @@ class RandomBytesTest {
     }
 
     @Test
-    void noneMakesAFault() {
+    void noInputCausesAnInternalError() {
         long seed = Long.getLong("bytes.seed", 20_260_927L);
         System.out.println("RandomBytesTest seed=" + seed + " (another with -Dbytes.seed=N)");
         Random random = new Random(seed);

@@ -32,7 +32,7 @@ final class ProgramsTest {
             matches = ".*all.*",
             disabledReason = "then that is the reason why it is missing")
     @Tag("ci")
-    void aProgramThatIsNowhereSkipsTheTestAndSaysWhereItWasLookedFor() {
+    void aMissingProgramSkipsTheTestAndNamesTheSearchPath() {
         assertThatThrownBy(() -> Programs.need("nobodys", "nobodys-server"))
                 .isInstanceOf(TestAbortedException.class)
                 .hasMessageContaining("nobodys-server");

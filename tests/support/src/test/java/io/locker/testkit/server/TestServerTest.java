@@ -83,7 +83,7 @@ final class TestServerTest {
             named = "LOCKER_TEST_HIDE",
             matches = ".*all.*",
             disabledReason = "then that is the reason why it is missing")
-    void whatNobodyHasIsSkippedWithTheReason() {
+    void aMissingServerSkipsTheTestWithTheReason() {
         assertThatThrownBy(() -> TestServers.own(new MissingProgramLauncher()))
                 .isInstanceOf(TestAbortedException.class)
                 .hasMessageContaining("LOCKER_TEST_NOBODYS");
