@@ -22,6 +22,7 @@
     <boot-mongodb.version>5.5.2</boot-mongodb.version>
     <newest-boot.version>4.2.1</newest-boot.version>
     <newest-servlet.version>6.1.0</newest-servlet.version>
+    <spring-security.version>6.5.7</spring-security.version>
   </properties>
 
   <dependencies>
@@ -355,6 +356,18 @@
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-database-postgresql</artifactId>
       <version>${flyway.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-core</artifactId>
+      <version>${spring-security.version}</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

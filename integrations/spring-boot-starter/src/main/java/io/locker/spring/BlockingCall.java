@@ -93,6 +93,7 @@ final class BlockingCall {
 
     /** The innermost advice: it runs inside the transaction that the method's own annotation has begun. */
     static @Nullable Object joinTransaction(MethodInvocation inner, TransactionGuard guard) throws Throwable {
+        MethodSecurity.notePermitted(inner);
         BlockingCall outer = of(inner);
         return outer == null ? inner.proceed() : outer.runInTransaction(inner, guard);
     }
@@ -161,7 +162,7 @@ final class BlockingCall {
             if (locks.awaited() == null) {
                 throw busy; // the method's own exception
             }
-            return method.whenBusy(call, busy);
+            return whenBusy(busy);
         } catch (InterruptedException e) {
             if (locks.awaited() == null
                     || ReflectionUtils.declaresException(call.getMethod(), InterruptedException.class)) {
@@ -170,6 +171,17 @@ final class BlockingCall {
             Thread.currentThread().interrupt();
             throw new CancellationException("The wait for the lock was interrupted. name=" + locks.awaited())
                     .initCause(e);
+        }
+    }
+
+    private @Nullable Object whenBusy(LockTimeoutException busy) throws Throwable {
+        try {
+            return MethodSecurity.checkBeforeFallback(call, method.annotation(), busy);
+        } catch (LockTimeoutException e) {
+            if (!busy.equals(e)) {
+                throw e; // a rule has called another locked method
+            }
+            return method.whenBusy(call, busy);
         }
     }
 
@@ -193,6 +205,9 @@ final class BlockingCall {
             }
         } catch (Throwable e) {
             failure = e;
+            if (MethodSecurity.hasDenied(call, e)) {
+                locks.dropMinimumHoldTimes();
+            }
         } finally {
             check = LossCheck.atEndOfWork(holds());
             locks.entered().forEach(ReentrantHold::leave);

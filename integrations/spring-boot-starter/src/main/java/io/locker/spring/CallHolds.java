@@ -116,15 +116,19 @@ final class CallHolds {
     /** Releases the locks of a method that has not run, and so has not earned its {@code holdAtLeast}. */
     void abandon() {
         try {
-            if (!method.releasesAtOnce()) {
-                own.forEach(CallHolds::dropMinimumHoldTime);
-            }
+            dropMinimumHoldTimes();
         } finally {
             leaveAll();
         }
     }
 
-    private static void dropMinimumHoldTime(Hold hold) {
+    void dropMinimumHoldTimes() {
+        if (!method.releasesAtOnce()) {
+            own.forEach(CallHolds::dropMinimumHoldTime);
+        }
+    }
+
+    static void dropMinimumHoldTime(Hold hold) {
         try {
             hold.extend(Duration.ofMinutes(1), Duration.ZERO);
         } catch (LockLostException | IllegalStateException hasEnded) {

@@ -39,8 +39,13 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
                     }
                     return acquireRest(List.of(), new RunningTasks(), System.nanoTime());
                 })
-                .onErrorResume(Busy.class, busy -> deferred(() -> method.whenBusy(call, busy.timeout)));
+                .onErrorResume(Busy.class, busy -> whenBusy(busy.timeout));
         return method.returnKind() == ReturnKind.MONO ? locked.singleOrEmpty() : locked;
+    }
+
+    private Flux<Object> whenBusy(LockTimeoutException busy) {
+        return deferred(() -> MethodSecurity.checkBeforeFallback(call, method.annotation(), busy))
+                .onErrorResume(busy::equals, permitted -> deferred(() -> method.whenBusy(call, busy)));
     }
 
     /** The part that needs spring-tx. */
@@ -86,6 +91,9 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
                 CompletableFuture.anyOf(holds.stream().map(Hold::lost).toArray(CompletableFuture<?>[]::new));
         return tasks.track(deferred(() -> method.proceed(call, holds)))
                 .takeUntilOther(offCallbackThread(lost))
+                .doOnError(
+                        failure -> !method.releasesAtOnce() && MethodSecurity.hasDenied(call, failure),
+                        denial -> holds.forEach(CallHolds::dropMinimumHoldTime))
                 .onErrorResume(failure -> finish(holds, tasks, failure))
                 .concatWith(Mono.defer(() -> finish(holds, tasks, null)));
     }
