@@ -205,6 +205,7 @@ final class BlockingCall {
             }
         } catch (Throwable e) {
             failure = e;
+            locks.warnIfStarvedByWaiters(e);
             if (MethodSecurity.hasDenied(call, e)) {
                 locks.dropMinimumHoldTimes();
             }

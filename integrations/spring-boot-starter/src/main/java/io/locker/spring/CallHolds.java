@@ -219,6 +219,22 @@ final class CallHolds {
         }
     }
 
+    /**
+     * Explains a deadlock with the pool that Locker cannot end. The holder has begun its work, and a waiter's
+     * connection may carry a tenant, so neither can give way.
+     */
+    void warnIfStarvedByWaiters(Throwable failure) {
+        if (poolDeadlocks.hasConnectedWaiters(names()) && PoolDeadlocks.isLackOfConnection(failure)) {
+            method.warnings()
+                    .warn(
+                            "A @Locked method got no database connection while waiters for its lock occupied some. Take"
+                                    + " the lock before the caller's first query or transaction. If the waiters have their"
+                                    + " connections only from open-in-view, and set no tenant on them, you can set"
+                                    + " returnConnection = true instead.",
+                            "");
+        }
+    }
+
     private void connect() {
         if (!isConnected()) {
             startConnecting();

@@ -14,6 +14,11 @@ final class EarlyHolds {
         CallHolds outer = offered.put(Thread.currentThread(), locks);
         try {
             return handling.call();
+        } catch (RuntimeException e) {
+            if (locks.isComplete()) {
+                locks.warnIfStarvedByWaiters(e);
+            }
+            throw e;
         } finally {
             boolean untaken = offered.remove(Thread.currentThread(), locks);
             if (outer != null) {

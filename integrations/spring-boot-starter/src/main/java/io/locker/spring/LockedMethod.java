@@ -41,6 +41,7 @@ final class LockedMethod {
     private final @Nullable Method fallback;
     private final CallersTransaction callersTransaction;
     private final EntityRules entityRules;
+    private final MethodWarnings warnings;
     private final HandlerSignature handler;
     private final boolean transactional;
 
@@ -53,7 +54,7 @@ final class LockedMethod {
             ConfigurableListableBeanFactory beans) {
         this.method = method;
         this.locked = locked;
-        MethodWarnings warnings = new MethodWarnings(ClassUtils.getQualifiedMethodName(method, beanClass));
+        warnings = new MethodWarnings(ClassUtils.getQualifiedMethodName(method, beanClass));
         callersTransaction = new CallersTransaction(warnings);
         boolean refreshVersioned = Binder.get(environment)
                 .bind("locker.refresh-versioned", Boolean.class)
@@ -186,6 +187,10 @@ final class LockedMethod {
 
     EntityRules entityRules() {
         return entityRules;
+    }
+
+    MethodWarnings warnings() {
+        return warnings;
     }
 
     HandlerSignature handler() {

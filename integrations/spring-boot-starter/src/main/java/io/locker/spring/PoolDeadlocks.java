@@ -3,12 +3,14 @@ package io.locker.spring;
 import io.locker.api.LockName;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * Ends the deadlock in which a holder waits for a database connection while the waiters for its lock occupy the pool.
@@ -21,6 +23,16 @@ final class PoolDeadlocks {
     /** Applies while the waiters that have starved one holder are still there, and will starve the next. */
     private static final long SHORT_GRACE_MILLIS = 10;
 
+    /** How JDBC, Spring and Tomcat's pool report that no connection came. The libraries may be missing. */
+    private static final Set<String> NO_CONNECTION = Set.of(
+            "SQLTransientConnectionException",
+            "CannotCreateTransactionException",
+            "CannotGetJdbcConnectionException",
+            "PoolExhaustedException");
+
+    /** A chain of causes may be circular. */
+    private static final int MAX_CAUSES = 20;
+
     private final Executor executor;
     private final Map<LockName, Waiters> waiters = new ConcurrentHashMap<>();
     private final Set<ConnectingHolder> holders = ConcurrentHashMap.newKeySet();
@@ -31,6 +43,12 @@ final class PoolDeadlocks {
     /** Takes the executor that releases locks on behalf of their holders. */
     PoolDeadlocks(Executor executor) {
         this.executor = executor;
+    }
+
+    static boolean isLackOfConnection(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MAX_CAUSES)
+                .anyMatch(cause -> NO_CONNECTION.contains(cause.getClass().getSimpleName()));
     }
 
     void connectedThreadWaits(LockName name) {
