@@ -3,6 +3,7 @@ package io.locker.spring;
 import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
 import io.locker.internal.LossCheck;
+import io.micrometer.observation.Observation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,9 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
     /** How long the outcome waits for other threads, which usually only have to return from Reactor's own code. */
     private static final long GRACE_MILLIS = 250;
 
+    /** The value of {@code ObservationThreadLocalAccessor.KEY}, whose class needs an optional library. */
+    private static final String OBSERVATION_KEY = "micrometer.observation";
+
     private interface Source {
         @Nullable
         Object publisher() throws Throwable;
@@ -37,7 +41,7 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
                             && Transactions.isActive(context)) {
                         method.callersTransaction().warnOfReactiveTransaction();
                     }
-                    return acquireRest(List.of(), new RunningTasks(), System.nanoTime());
+                    return acquireRest(List.of(), new RunningTasks(), System.nanoTime(), context);
                 })
                 .onErrorResume(Busy.class, busy -> whenBusy(busy.timeout));
         return method.returnKind() == ReturnKind.MONO ? locked.singleOrEmpty() : locked;
@@ -68,7 +72,7 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
         }
     }
 
-    private Flux<Object> acquireRest(List<Hold> holds, RunningTasks tasks, long start) {
+    private Flux<Object> acquireRest(List<Hold> holds, RunningTasks tasks, long start, ContextView context) {
         if (holds.size() == requests.size()) {
             return workUnder(holds, tasks);
         }
@@ -76,14 +80,23 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
                 holds.isEmpty() ? requests.get(0) : requests.get(holds.size()).waitingSince(start);
         // Not eager: a cancellation reaches the work before the lock is released.
         return Flux.using(
-                next::acquireAsync,
+                () -> acquireInTrace(next, context),
                 claim -> offCallbackThread(claim)
                         .onErrorMap(LockTimeoutException.class, Busy::new)
                         .map(hold -> Stream.concat(holds.stream(), Stream.of(FixedModeHold.of(hold)))
                                 .toList())
-                        .flatMapMany(more -> acquireRest(more, tasks, start)),
+                        .flatMapMany(more -> acquireRest(more, tasks, start, context)),
                 claim -> abandon(claim, tasks),
                 false);
+    }
+
+    /**
+     * Observers look for the caller's observation on the thread, whereas WebFlux keeps it in the subscriber's context.
+     */
+    private static CompletableFuture<Hold> acquireInTrace(LockRequest request, ContextView context) {
+        return context.getOrEmpty(OBSERVATION_KEY).orElse(null) instanceof Observation caller
+                ? caller.scoped(request::acquireAsync)
+                : request.acquireAsync();
     }
 
     private Flux<Object> workUnder(List<Hold> holds, RunningTasks tasks) {

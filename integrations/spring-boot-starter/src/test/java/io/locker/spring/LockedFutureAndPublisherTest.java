@@ -4,12 +4,18 @@ import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.LockTimeoutException;
+import io.locker.micrometer.LockObservations;
 import io.locker.test.TestLocker;
 import io.locker.testkit.Await;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +64,25 @@ class LockedFutureAndPublisherTest {
                 : later.mono(Mono.fromFuture(work)).toFuture();
         Await.until("the work has begun", () -> work.getNumberOfDependents() > 0);
         return outcome;
+    }
+
+    @Test
+    void theLocksOfASubscriptionJoinTheTraceInItsContext() {
+        List<Observation.Context> created = new CopyOnWriteArrayList<>();
+        ObservationRegistry registry = ObservationRegistry.create();
+        registry.observationConfig().observationHandler(created::add);
+        Observation request = Observation.start("request", registry);
+        application.bean(Locker.class).addObserver(new LockObservations(registry));
+
+        later.mono(later.inner(Mono.just("done")))
+                .contextWrite(context -> context.put("micrometer.observation", request))
+                .block();
+
+        assertThat(created)
+                .filteredOn(each -> each.getName().startsWith("locker."))
+                .hasSize(4)
+                .allMatch(each -> request.equals(each.getParentObservation()));
+        assertThat(registry.getCurrentObservation()).isNull();
     }
 
     @ParameterizedTest
