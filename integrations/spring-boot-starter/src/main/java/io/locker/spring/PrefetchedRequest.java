@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.core.MethodParameter;
 import org.springframework.http.HttpEntity;
+import org.springframework.http.converter.HttpMessageNotReadableException;
+import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -25,13 +27,19 @@ final class PrefetchedRequest extends HttpServletRequestWrapper {
 
     private final Body body;
 
-    private PrefetchedRequest(HttpServletRequest request) throws IOException {
+    private PrefetchedRequest(HttpServletRequest request) {
         super(request);
-        body = new Body(request.getInputStream());
+        try {
+            body = new Body(request.getInputStream());
+        } catch (IOException e) {
+            // Spring MVC's own type for this failure, which applications handle as a bad request.
+            throw new HttpMessageNotReadableException(
+                    "The body of the request could not be read.", e, new ServletServerHttpRequest(request));
+        }
     }
 
     /** Receives what Spring MVC would read for the handler's arguments, unless the handler may read it itself. */
-    static HttpServletRequest of(HttpServletRequest request, HandlerMethod handler) throws IOException {
+    static HttpServletRequest of(HttpServletRequest request, HandlerMethod handler) {
         List<MethodParameter> parameters = List.of(handler.getMethodParameters());
         if (parameters.stream().anyMatch(each -> isOneOf(each, ServletRequest.class, InputStream.class, Reader.class))
                 || parameters.stream()

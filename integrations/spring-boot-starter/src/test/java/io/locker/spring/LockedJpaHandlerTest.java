@@ -328,6 +328,23 @@ class LockedJpaHandlerTest {
     }
 
     @Test
+    void aBodyThatCannotBeReadIsABadRequest() throws Exception {
+        Filter broken = (request, response, chain) -> chain.doFilter(
+                new HttpServletRequestWrapper((HttpServletRequest) request) {
+                    @Override
+                    public ServletInputStream getInputStream() throws IOException {
+                        throw new IOException("Not in GZIP format");
+                    }
+                },
+                response);
+        MockMvc filtered =
+                MockMvcBuilders.webAppContextSetup(context).addFilter(broken).build();
+        assertThat(filtered.perform(post("/body")).andReturn().getResponse().getStatus())
+                .isEqualTo(400);
+        assertThat(locks.isLocked("a/7")).isFalse();
+    }
+
+    @Test
     void theBodyIsReceivedBeforeTheLockIsTaken() throws Exception {
         List<Boolean> heldAtRead = new ArrayList<>();
         Filter watch = (request, response, chain) -> chain.doFilter(
