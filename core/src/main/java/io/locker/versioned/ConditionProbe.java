@@ -1,6 +1,7 @@
 package io.locker.versioned;
 
 import io.locker.api.LockException;
+import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Put;
@@ -24,6 +25,7 @@ final class ConditionProbe {
     private final Deadline deadline;
     private final String key = Keys.ofSession(ValueHeader.nonce());
     private final ValueHeader header;
+    private boolean mayHaveKey;
 
     private ConditionProbe(VersionedStore store, OpenRequest request, Deadline deadline) {
         this.store = store;
@@ -38,21 +40,37 @@ final class ConditionProbe {
      */
     static Optional<String> findFault(VersionedStore store, OpenRequest request) {
         List<ConditionProbe> probes = new ArrayList<>();
-        Optional<String> fault = Opening.run(request, deadline -> {
-            ConditionProbe probe = new ConditionProbe(store, request, deadline);
-            probes.add(probe);
-            return Optional.ofNullable(probe.probe());
-        });
+        Optional<String> fault;
         try {
-            probes.subList(0, probes.size() - (fault.isEmpty() ? 1 : 0)).forEach(ConditionProbe::deleteKey);
+            fault = Opening.run(request, deadline -> {
+                ConditionProbe probe = new ConditionProbe(store, request, deadline);
+                probes.add(probe);
+                return Optional.ofNullable(probe.probe());
+            });
         } catch (LockException e) {
-            // The result stands, and a sweep removes the keys.
+            // A call may exceed its bound by a tenth.
+            deleteKeys(
+                    probes,
+                    new Deadline(request.time(), request.requestTimeout().dividedBy(10)));
+            throw e;
         }
+        deleteKeys(
+                probes.subList(0, probes.size() - (fault.isEmpty() ? 1 : 0)),
+                Deadline.renewing(request.time(), request.requestTimeout()));
         return fault;
     }
 
-    private void deleteKey() {
-        deadline.send(timeout -> store.get(key, timeout)).ifPresent(item -> delete(item.version()));
+    private static void deleteKeys(List<ConditionProbe> probes, Deadline cleanup) {
+        try {
+            probes.stream().filter(probe -> probe.mayHaveKey).forEach(probe -> probe.deleteKey(cleanup));
+        } catch (LockException e) {
+            // The result stands, and a sweep removes the keys.
+        }
+    }
+
+    private void deleteKey(Deadline cleanup) {
+        cleanup.send(timeout -> store.get(key, timeout))
+                .ifPresent(item -> cleanup.send(timeout -> store.delete(key, item.version(), timeout)));
     }
 
     private @Nullable String probe() {
@@ -80,8 +98,15 @@ final class ConditionProbe {
     }
 
     private @Nullable String put(@Nullable String version) {
-        return deadline.send(timeout -> store.put(new Put(key, version, header.encode(), Set.of()), timeout))
-                .orElse(null);
+        try {
+            Optional<String> written =
+                    deadline.send(timeout -> store.put(new Put(key, version, header.encode(), Set.of()), timeout));
+            mayHaveKey = true;
+            return written.orElse(null);
+        } catch (OutcomeUnknownException e) {
+            mayHaveKey = true;
+            throw e;
+        }
     }
 
     private boolean delete(String version) {

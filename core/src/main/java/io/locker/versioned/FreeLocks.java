@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * one write of the floor. A key that this client has not deleted by its end is left to a {@link Sweeper}. Thread-safe.
  */
 final class FreeLocks {
+    /** What a write replaces that creates its key. */
+    static final String NO_VERSION = "";
+
     private static final long DELAY = 10_000_000_000L;
     private static final long INTERVAL = 5_000_000_000L;
 
@@ -87,7 +90,7 @@ final class FreeLocks {
                 task.schedule(INTERVAL);
                 return;
             }
-            boolean failed = !tryDelete(next, client.newDeadline());
+            boolean failed = !tryDelete(next, client.newRenewingDeadline());
             if (forget(next) && failed) {
                 // The rest waits for the next free lock or for the close, to spare a server that is in trouble.
                 requeue(next);
@@ -117,7 +120,7 @@ final class FreeLocks {
         }
         Runnable deleteRemaining = () -> {
             for (Pending next = remaining.poll(); next != null; next = remaining.poll()) {
-                if (!tryDelete(next, client.newDeadline())) {
+                if (!tryDelete(next, client.newRenewingDeadline())) {
                     remaining.add(next); // for a thread that has not failed yet
                     return;
                 }
@@ -135,7 +138,7 @@ final class FreeLocks {
     /** One write covers all keys, where parallel deletions would conflict over the floor. */
     private boolean tryRaiseFloor(Queue<Pending> keys) {
         try {
-            floor.raiseTo(keys.stream().mapToLong(Pending::revision).max().orElse(0), client.newDeadline());
+            floor.raiseTo(keys.stream().mapToLong(Pending::revision).max().orElse(0), client.newRenewingDeadline());
             return true;
         } catch (LockException e) {
             return false;

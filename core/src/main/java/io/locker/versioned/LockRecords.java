@@ -14,7 +14,9 @@ import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.UnreadableDataException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ final class LockRecords {
     private final RevisionFloor floor;
     private final VersionCache cache;
     private final FreeLocks freeLocks;
+    private final OpenCalls calls = new OpenCalls();
 
     /**
      * A change of one lock.
@@ -53,7 +56,7 @@ final class LockRecords {
         time.refresh(deadline);
         LockValue value = fetch(Keys.ofLock(name.value()), deadline).value();
         freeLocks.deleteExcess(deadline);
-        if (time.isBlurred() && mayJustHaveChanged(name, value)) {
+        if (time.isBlurred() && !client.latency().hasSlowReads() && mayJustHaveChanged(name, value)) {
             time.sharpen(deadline);
         }
         return value.toRecord(time.earliest());
@@ -84,8 +87,8 @@ final class LockRecords {
         // Clients add no claim to a record that is half full. This stops those that have not seen it fill up.
         int maxBytes = client.store().maxValueBytes();
         int limit = requests.stream().anyMatch(InboxRequest::isClaim) ? maxBytes / 8 * 5 : maxBytes;
-        return update(name, new Change(value -> append(value, entries), false, subscribers, limit))
-                .record();
+        Change change = new Change(value -> append(value, entries), false, subscribers, limit);
+        return calls.run(() -> update(name, change)).record();
     }
 
     private static LockValue append(LockValue value, List<InboxEntry> entries) {
@@ -96,9 +99,9 @@ final class LockRecords {
 
     SwapResult compareAndSet(Swap swap) {
         int maxBytes = client.store().maxValueBytes();
-        return update(
-                swap.name(),
-                new Change(value -> swapped(value, swap), swap.document() != null, subscribers(swap.wake()), maxBytes));
+        Change change =
+                new Change(value -> swapped(value, swap), swap.document() != null, subscribers(swap.wake()), maxBytes);
+        return calls.run(() -> update(swap.name(), change));
     }
 
     private static @Nullable LockValue swapped(LockValue value, Swap swap) {
@@ -124,18 +127,19 @@ final class LockRecords {
         String key = Keys.ofLock(name.value());
         Deadline deadline = client.newDeadline();
         time.refresh(deadline);
-        if (change.revises) {
+        if (change.revises && !client.latency().hasSlowReads()) {
             time.sharpen(deadline); // minimum hold times count from the upper bound
         }
-        KnownLock known = cache.get(key);
-        for (boolean isCached = true; ; isCached = false) {
+        boolean readsFirst = client.latency().favoursReading();
+        KnownLock known = readsFirst ? fetch(key, deadline) : cache.get(key);
+        for (boolean isCached = !readsFirst; ; isCached = false) {
             LockValue next = change.apply.apply(known.value());
             if (next == null || (next.isFree() && known.value().isFree() && change.wake.isEmpty())) {
                 if (!isCached) {
                     return new SwapResult(next != null, known.value().toRecord(time.earliest()));
                 }
             } else if (fits(name, next, change, isCached)) {
-                LockValue written = write(key, known.version(), next, change, deadline);
+                LockValue written = write(key, known, next, change, deadline);
                 if (written != null) {
                     freeLocks.deleteExcess(deadline);
                     return new SwapResult(true, written.toRecord(time.earliest()));
@@ -162,35 +166,45 @@ final class LockRecords {
         return bytes <= change.maxBytes;
     }
 
-    /** Returns the value that was written, or null if the key no longer has the version. */
-    private @Nullable LockValue write(
-            String key, @Nullable String version, LockValue next, Change change, Deadline deadline) {
-        String expected = version;
-        if (change.revises && expected == null) {
-            expected = createEmpty(key, deadline);
-            if (expected == null) {
-                return null;
-            }
+    /**
+     * Returns the value that was written, or null if the key has changed. The cache keeps the result of each step, so a
+     * retry continues where a call ran out of time.
+     */
+    private @Nullable LockValue write(String key, KnownLock known, LockValue next, Change change, Deadline deadline) {
+        KnownLock base = change.revises && known.version() == null ? createEmpty(key, deadline) : known;
+        if (base == null) {
+            return null;
         }
-        long revision = change.revises ? floor.next(next.revision(), deadline) : next.revision();
+        if (change.revises && next.revision() == 0 && !base.floorWasRead()) {
+            floor.refresh(deadline);
+            cache.put(key, new KnownLock(base.value(), base.version(), true));
+        }
+        calls.requireOpen();
+        client.latency().requireTimeToWrite(deadline);
+        long revision = change.revises ? floor.next(next.revision()) : next.revision();
         long writtenAt = change.revises || next.document() == null ? stamp() : next.writtenAt();
         LockValue value = new LockValue(revision, writtenAt, next.document(), next.inbox());
-        String written = client.put(new Put(key, expected, value.encode(), change.wake), deadline)
+        String replaced = Objects.requireNonNullElse(base.version(), FreeLocks.NO_VERSION);
+        return client.put(new Put(key, base.version(), value.encode(), change.wake), deadline)
+                .map(version ->
+                        remember(key, new KnownLock(value, version), replaced).value())
                 .orElse(null);
-        return written == null
-                ? null
-                : remember(key, new KnownLock(value, written), expected).value();
     }
 
     /** A key must exist before the floor is read for it. */
-    private @Nullable String createEmpty(String key, Deadline deadline) {
+    private @Nullable KnownLock createEmpty(String key, Deadline deadline) {
         LockValue empty = new LockValue(0, stamp(), null, List.of());
-        String version =
-                client.putRetryable(key, null, empty.encode(), deadline).orElse(null);
-        if (version != null) {
-            remember(key, new KnownLock(empty, version), null);
+        return client.putRetryable(key, null, empty.encode(), deadline)
+                .map(version -> remember(key, new KnownLock(empty, version), FreeLocks.NO_VERSION))
+                .orElse(null);
+    }
+
+    /** Refuses further changes, and lets the writes in progress end, so that {@link FreeLocks} knows their keys. */
+    void close() {
+        CompletableFuture<?> ended = calls.close();
+        if (!client.isFailing()) {
+            client.time().await(client.newDeadline().end(), ended);
         }
-        return version;
     }
 
     /** The upper bound, so that the age of a grant or of an attached value is never overstated. */
@@ -199,7 +213,9 @@ final class LockRecords {
     }
 
     private KnownLock fetch(String key, Deadline deadline) {
-        return remember(key, client.get(key, deadline).map(KnownLock::of).orElse(KnownLock.ABSENT), null);
+        KnownLock found = client.get(key, deadline).map(KnownLock::of).orElse(KnownLock.ABSENT);
+        KnownLock cached = cache.get(key);
+        return remember(key, Objects.equals(cached.version(), found.version()) ? cached : found, null);
     }
 
     private KnownLock remember(String key, KnownLock known, @Nullable String replaced) {

@@ -35,6 +35,11 @@ final class RevisionFloor {
         return read(deadline).version() != null;
     }
 
+    /** Reads the floor, which all later revisions of this client then exceed. */
+    void refresh(Deadline deadline) {
+        Known unused = read(deadline);
+    }
+
     /** Records a revision that the store has shown. */
     void observe(long revision) {
         highestSeen.accumulateAndGet(revision, Math::max);
@@ -44,11 +49,10 @@ final class RevisionFloor {
      * Returns the revision for the next document of a key that exists. In case the store was restored from a back-up,
      * it also exceeds the time of day and every revision that this client has seen.
      *
-     * @param previous the key's revision; 0 if it has had no document
+     * @param previous the key's revision; 0 if it has had no document, which requires a {@link #refresh} by rule 2
      */
-    long next(long previous, Deadline deadline) {
-        long floor = previous == 0 ? read(deadline).revision() : previous;
-        return Math.max(floor, Math.max(highestSeen.get(), time.timeOfDay())) + 1;
+    long next(long previous) {
+        return Math.max(previous, Math.max(highestSeen.get(), time.timeOfDay())) + 1;
     }
 
     /** Ensures that the floor exists and is at least the given revision. One write covers all revisions seen so far. */

@@ -21,12 +21,18 @@ import org.jspecify.annotations.Nullable;
 final class StoreClient {
     private final VersionedStore store;
     private final OpenRequest request;
+    private final Latency latency;
     private volatile boolean verified;
     private volatile boolean failing;
 
     StoreClient(VersionedStore store, OpenRequest request) {
         this.store = store;
         this.request = request;
+        latency = new Latency(request.requestTimeout());
+    }
+
+    Latency latency() {
+        return latency;
     }
 
     VersionedStore store() {
@@ -68,7 +74,10 @@ final class StoreClient {
     }
 
     Optional<Item> get(String key, Deadline deadline) {
-        return send(deadline, timeout -> store.get(key, timeout));
+        long sentAt = time().nanos();
+        Optional<Item> item = send(deadline, timeout -> store.get(key, timeout));
+        latency.readTook(time().nanos() - sentAt);
+        return item;
     }
 
     Map<String, Optional<Item>> getAll(Set<String> keys, Deadline deadline) {
@@ -86,7 +95,10 @@ final class StoreClient {
     /** Sends a write whose outcome the caller must know. */
     Optional<String> put(Put put, Deadline deadline) {
         verifyConditions(deadline);
-        return send(deadline, timeout -> store.put(put, timeout));
+        long sentAt = time().nanos();
+        Optional<String> version = send(deadline, timeout -> store.put(put, timeout));
+        latency.writeTook(time().nanos() - sentAt);
+        return version;
     }
 
     /** Sends a write that changes no lock, and so is safe to retry whatever its outcome. */

@@ -77,7 +77,7 @@ final class Sweeper {
         sweepPage(
                 sessions,
                 item -> (isCurrent || ValueHeader.decode(item).second() <= passBeganAt)
-                        && watch.deleteIfExpired(item, sentAt, client.newDeadline()));
+                        && watch.deleteIfExpired(item, sentAt, client.newRenewingDeadline()));
     }
 
     /** Offers each item of the next page for deletion. */
@@ -94,6 +94,6 @@ final class Sweeper {
         LockValue value = LockValue.decode(item);
         return value.isFree()
                 && Math.abs(time.timeOfDay() - value.writtenAt()) > ABANDONED_AFTER / 1_000
-                && freeLocks.delete(item.key(), item.version(), value.revision(), client.newDeadline());
+                && freeLocks.delete(item.key(), item.version(), value.revision(), client.newRenewingDeadline());
     }
 }

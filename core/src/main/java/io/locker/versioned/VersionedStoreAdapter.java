@@ -146,6 +146,7 @@ final class VersionedStoreAdapter implements StoreBackend {
         if (closed.compareAndSet(false, true)) {
             try {
                 sessions.stop();
+                records.close();
                 freeLocks.close();
             } finally {
                 client.store().close();

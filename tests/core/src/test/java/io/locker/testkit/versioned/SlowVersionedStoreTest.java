@@ -8,7 +8,6 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.StoreBackend;
-import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
 import io.locker.testkit.ForwardingVersionedStore;
 import io.locker.testkit.versioned.MemoryVersionedServer.Feature;
@@ -68,17 +67,6 @@ final class SlowVersionedStoreTest {
 
     /** The client's timers never fire, so it does nothing in the background. */
     private StoreBackend openSlow() {
-        TimeSource time = new TimeSource() {
-            @Override
-            public long nanos() {
-                return scene.time.nanos();
-            }
-
-            @Override
-            public Timer at(long atNanos, Runnable task) {
-                return () -> {};
-            }
-        };
         VersionedStore store = new ForwardingVersionedStore(scene.connect()) {
             @Override
             public Optional<Item> get(String key, Duration timeout) {
@@ -98,6 +86,6 @@ final class SlowVersionedStoreTest {
                 return super.list(prefix, after, limit, timeout);
             }
         };
-        return VersionedBackend.open(store, new OpenRequest(scene.request.uri(), TIMEOUT, time));
+        return VersionedBackend.open(store, new OpenRequest(scene.request.uri(), TIMEOUT, scene.withoutTimers()));
     }
 }

@@ -10,6 +10,7 @@ import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.Swap;
+import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
 import io.locker.testkit.WakeRecorder;
 import io.locker.testkit.versioned.MemoryVersionedServer.Feature;
@@ -29,6 +30,21 @@ final class VersionedScene {
 
     VersionedScene(Feature... features) {
         server = new MemoryVersionedServer(time, features);
+    }
+
+    /** Returns a view of the clock whose timers never fire. */
+    TimeSource withoutTimers() {
+        return new TimeSource() {
+            @Override
+            public long nanos() {
+                return time.nanos();
+            }
+
+            @Override
+            public Timer at(long atNanos, Runnable task) {
+                return () -> {};
+            }
+        };
     }
 
     VersionedStore connect() {

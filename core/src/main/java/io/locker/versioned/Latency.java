@@ -1,0 +1,46 @@
+package io.locker.versioned;
+
+import io.locker.api.BackendUnavailableException;
+import java.time.Duration;
+
+/**
+ * How long the store took for its last read and its last write. The requests of a call share one timeout, so on a slow
+ * store the call must waste none of them. This class is thread-safe.
+ */
+final class Latency {
+    private final long timeout;
+    private volatile long read;
+    private volatile long write;
+
+    Latency(Duration requestTimeout) {
+        timeout = requestTimeout.toNanos();
+    }
+
+    void readTook(long nanos) {
+        read = nanos;
+    }
+
+    void writeTook(long nanos) {
+        write = nanos;
+    }
+
+    /** Returns whether a call has no time for requests that it can do without. */
+    boolean hasSlowReads() {
+        return read > timeout / 10;
+    }
+
+    /** Returns whether a call cannot afford a refused write, but can afford the read that avoids it. */
+    boolean favoursReading() {
+        return write > timeout / 10 && read < write / 2 && read + write < timeout - timeout / 10;
+    }
+
+    /** Ends a call whose next write would probably time out, and so have an unknown outcome. A retry has the time. */
+    void requireTimeToWrite(Deadline deadline) {
+        if (deadline.remaining().toNanos() < Math.min(write, timeout - timeout / 10)) {
+            throw new BackendUnavailableException(
+                    "The store is too slow to complete the call within the request timeout; retry, or raise the"
+                            + " timeout. lastWriteMillis=" + write / 1_000_000,
+                    null);
+        }
+    }
+}
