@@ -10,31 +10,31 @@ import io.locker.statemachine.Reply;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What is known about the claims of this process where they stand: from a table of its own, or as a service says. */
+/** The status of this process's claims, from a local replica of the table or from a service's messages. */
 interface ClaimStatusSource {
 
-    /** How a claim stands: at the first of its locks that knows it. */
+    /** Returns the status of a claim at the first of its locks that has it. */
     Reply standing(TableClaim claim);
 
-    /** Whether something may be left of a claim. */
+    /** Returns whether the table may still contain the claim, or a note for it. */
     boolean mayStand(TableClaim claim);
 
-    /** Whether a grant that was told can be forgotten there, and the claim be granted once more. */
+    /** Returns whether the backend can lose a grant that it has reported, and grant the claim again. */
     boolean mayForget();
 
     /** Whether a kept grant may be in the way of a claim. */
     boolean mayBeKept(TableClaim claim);
 
-    /** How many claims are in front of one, as far as is known. */
+    /** Returns the last known number of claims ahead of this one. */
     int position(TableClaim claim);
 
-    /** What else there is to know about the lock of a claim. */
+    /** Returns the details of the claim's lock, such as its number of waiters and its attached value. */
     LockDetails surroundings(TableClaim claim, long now);
 
-    /** All claims of some sessions. */
+    /** Returns all claims of the given sessions. */
     Set<ClaimId> claimsOf(Set<String> sessions);
 
-    /** Where there is a table. */
+    /** Reads the status from a local replica of the table. */
     record TableClaimStatus(LockTable table) implements ClaimStatusSource {
         @Override
         public Reply standing(TableClaim claim) {

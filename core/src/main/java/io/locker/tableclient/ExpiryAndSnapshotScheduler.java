@@ -17,11 +17,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What any one participant does for all: ends sessions of the dead, lets time pass where something falls due, and has
- * snapshots taken. Each waits a little longer by its rank among the living, so that one entry is enough.
+ * Schedules the maintenance that one participant does for all: expiring dead sessions, advancing the table's time, and
+ * taking snapshots. Each participant waits according to its rank among the live sessions, so that usually only one
+ * appends an entry.
  */
 final class ExpiryAndSnapshotScheduler {
-    private static final int MOST_SLOTS = 20;
+    private static final int MAX_SLOTS = 20;
 
     private final ParticipantSettings settings;
     private final SessionExpiryTracker watch = new SessionExpiryTracker();
@@ -32,7 +33,7 @@ final class ExpiryAndSnapshotScheduler {
     private boolean wantsMark;
     private long markAt;
     private @Nullable Snapshot toSave;
-    private @Nullable Digest toSay;
+    private @Nullable Digest digestToAppend;
 
     ExpiryAndSnapshotScheduler(ParticipantSettings settings, Replica replica, long now) {
         this.settings = settings;
@@ -42,13 +43,13 @@ final class ExpiryAndSnapshotScheduler {
         markAt = now;
     }
 
-    /** Watches over another table from now on, and gives each session its whole time anew. */
+    /** Switches to another replica, and gives each session a full lease again. */
     void begin(Replica next, long now) {
         replica = next;
         seenAt = now;
         wantsMark = false;
         toSave = null;
-        toSay = null;
+        digestToAppend = null;
         watch.begin(next.table(), now);
     }
 
@@ -60,7 +61,7 @@ final class ExpiryAndSnapshotScheduler {
         own.remove(session);
     }
 
-    /** An entry was applied. */
+    /** Records that an entry was applied. */
     void seen(LogEntry entry, long now) {
         seenAt = now;
         LockTable table = replica.table();
@@ -103,14 +104,14 @@ final class ExpiryAndSnapshotScheduler {
             if (own.contains(session.session())) {
                 return before * settings.slot();
             }
-            before += watch.isSilent(session, now) || before >= MOST_SLOTS ? 0 : 1;
+            before += watch.isSilent(session, now) || before >= MAX_SLOTS ? 0 : 1;
         }
         return (before + 1) * settings.slot();
     }
 
     /** Whether there is something to append. */
     boolean isDue(long now) {
-        return toSay != null || now - due(now) >= 0;
+        return digestToAppend != null || now - due(now) >= 0;
     }
 
     /** When there will be something to append, if nothing happens until then. */
@@ -122,7 +123,7 @@ final class ExpiryAndSnapshotScheduler {
         if (wantsMark) {
             due = Math.min(due, markAt - now);
         }
-        return toSay != null ? now : now + due;
+        return digestToAppend != null ? now : now + due;
     }
 
     private long tickAt() {
@@ -131,11 +132,11 @@ final class ExpiryAndSnapshotScheduler {
         return seenAt + Math.min(left, Long.MAX_VALUE / 4_000) * 1_000 + settings.slot() / 50;
     }
 
-    /** Returns what is to be applied now. */
+    /** Returns the maintenance commands that are due. */
     List<Command> commands(long now) {
         List<Command> commands = new ArrayList<>();
         if (watch.isDue(now)) {
-            commands.addAll(watch.overdue(replica.table(), now, rankDelay(now), MOST_SLOTS * settings.slot()));
+            commands.addAll(watch.overdue(replica.table(), now, rankDelay(now), MAX_SLOTS * settings.slot()));
         }
         if (replica.table().nextChange() != 0 && now - Math.max(tickAt(), notBefore) >= 0) {
             long rankDelay = rankDelay(now);
@@ -149,25 +150,25 @@ final class ExpiryAndSnapshotScheduler {
         return commands;
     }
 
-    /** Returns whether a mark is to be made now. */
+    /** Returns whether the next entry should be a mark, which starts a snapshot. */
     boolean marks(long now) {
         if (!wantsMark || now - markAt < 0) {
             return false;
         }
-        markAt = now + MOST_SLOTS * settings.slot();
+        markAt = now + MAX_SLOTS * settings.slot();
         return true;
     }
 
-    /** Returns the digest that is to be said now. */
+    /** Removes and returns the digest that waits to be appended. */
     Optional<Digest> digest() {
-        Digest said = toSay;
-        toSay = null;
+        Digest said = digestToAppend;
+        digestToAppend = null;
         return Optional.ofNullable(said);
     }
 
-    /** The digest that was to be said may not have been. */
-    void sayAgain(Digest digest) {
-        toSay = digest;
+    /** Queues a digest again, because its entry may not have reached the log. */
+    void resendDigest(Digest digest) {
+        digestToAppend = digest;
     }
 
     /** Returns the snapshot to be saved; null if there is none. */
@@ -176,12 +177,12 @@ final class ExpiryAndSnapshotScheduler {
         return toSave;
     }
 
-    /** It was saved: now the others are told what to compare. */
+    /** Records that a snapshot was saved, and queues its digest for the other participants to compare. */
     void saved(Snapshot saved) {
         if (saved.equals(toSave)) {
             toSave = null;
         }
-        toSay = new Digest(saved.index(), replica.digestAt(saved.index()));
+        digestToAppend = new Digest(saved.index(), replica.digestAt(saved.index()));
     }
 
     /** Drops a snapshot that the log will never accept. */

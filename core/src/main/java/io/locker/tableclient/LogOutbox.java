@@ -26,16 +26,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this participant has to say, packed into entries. One append is under way at a time; whatever comes up meanwhile
- * goes into the next.
+ * Packs this participant's requests into entries. One append is in flight at a time; requests that arrive meanwhile go
+ * into the next entry.
  */
 final class LogOutbox {
     private static final Backoff BACKOFF = Backoff.ofMillis(40, 1_280);
-    private static final int MOST_UNSEEN = 32;
+    private static final int MAX_UNDELIVERED = 32;
 
     private final ParticipantSettings settings;
     private final PendingRequests requests;
-    private final Map<Long, Question> unsent = new LinkedHashMap<>();
+    private final Map<Long, AwaitedRequest> unsent = new LinkedHashMap<>();
     private final Map<LockName, List<LockOperation.BreakHolds>> breaks = new LinkedHashMap<>();
     private final Map<Long, Long> reads = new LinkedHashMap<>();
     private final TreeMap<Long, SentEntry> unseen = new TreeMap<>();
@@ -45,10 +45,10 @@ final class LogOutbox {
     private final RetryDelay retry;
     private int failures;
 
-    /** A question of a session. */
-    private record Question(long ticket, Command command) {}
+    /** A request to open, renew or close a session. */
+    private record AwaitedRequest(long ticket, Command command) {}
 
-    /** Hears what the commands of an entry gave. */
+    /** Receives the replies to the commands of an entry. */
     interface ReplyListener {
         void requested(PendingRequest pending, Reply reply);
 
@@ -57,16 +57,16 @@ final class LogOutbox {
         void broken(LockOperation.BreakHolds breaking, boolean found);
     }
 
-    /** Takes the answer to a question. */
+    /** Receives the response to a session request or a read. */
     interface AnswerReceiver {
         void answer(long ticket, BackendResponse response);
     }
 
-    /** An entry that was handed out to be appended, and whose questions they are. */
+    /** An entry that was passed on for appending, with the requests that it carries. */
     static final class SentEntry {
         private final LogEntry entry;
         private final List<PendingRequest> pending = new ArrayList<>();
-        private final Map<Integer, Question> questions = new LinkedHashMap<>();
+        private final Map<Integer, AwaitedRequest> awaitedRequests = new LinkedHashMap<>();
         private final Map<LockName, List<LockOperation.BreakHolds>> breaks = new LinkedHashMap<>();
         private long index;
         private boolean failed;
@@ -83,7 +83,7 @@ final class LogOutbox {
             return entry.number();
         }
 
-        /** What brings claims with work: others may have read the entry and done it. */
+        /** Returns the acquires that carry merged work, which another participant may already have applied. */
         List<PendingRequest> work() {
             return pending.stream()
                     .filter(each -> each.operation instanceof LockOperation.Acquire acquire
@@ -100,7 +100,7 @@ final class LogOutbox {
 
     long ask(Command command) {
         tickets++;
-        unsent.put(tickets, new Question(tickets, command));
+        unsent.put(tickets, new AwaitedRequest(tickets, command));
         return tickets;
     }
 
@@ -114,11 +114,11 @@ final class LogOutbox {
         breaks.computeIfAbsent(name, absent -> new ArrayList<>()).add(operation);
     }
 
-    /** Forgets a question, and says whether it may have been carried out. */
+    /** Abandons a session request or a read, and returns whether it may have been executed. */
     boolean abandon(long ticket) {
         boolean notSent = unsent.remove(ticket) != null;
         reads.remove(ticket);
-        unseen.values().forEach(sent -> sent.questions.values().removeIf(question -> question.ticket == ticket));
+        unseen.values().forEach(sent -> sent.awaitedRequests.values().removeIf(awaited -> awaited.ticket == ticket));
         return !notSent;
     }
 
@@ -126,9 +126,9 @@ final class LogOutbox {
         return inFlight == null && now - notBefore() >= 0;
     }
 
-    /** Whether so much was appended and not seen yet that more would only make it worse. */
+    /** Returns whether appending must pause, because too many entries have not come back from the log. */
     boolean isFlooded() {
-        return unseen.values().stream().filter(sent -> !sent.failed).count() >= MOST_UNSEEN;
+        return unseen.values().stream().filter(sent -> !sent.failed).count() >= MAX_UNDELIVERED;
     }
 
     boolean isAppending() {
@@ -141,7 +141,7 @@ final class LogOutbox {
 
     boolean hasHeartbeat() {
         return !unsent.isEmpty()
-                && unsent.values().stream().anyMatch(question -> question.command instanceof Command.Heartbeat);
+                && unsent.values().stream().anyMatch(awaited -> awaited.command instanceof Command.Heartbeat);
     }
 
     /** Removes and returns the breaks that wait to be sent. */
@@ -164,16 +164,16 @@ final class LogOutbox {
         return reads.values().stream().anyMatch(from -> from > numbers);
     }
 
-    /** An entry that says nothing: when it is seen, all before it have been. */
+    /** Returns an empty entry. When it comes back from the log, all earlier entries have been applied. */
     SentEntry barrier() {
         return hand(new EntryBuilder(List.of()).sent(false, Optional.empty()));
     }
 
-    /** Packs what there is to say; null if it is nothing. */
+    /** Packs the waiting requests into an entry; returns null if there is nothing to append. */
     @Nullable
-    SentEntry fill(List<Command> chores, boolean mark, Optional<Digest> digest, ToLongFunction<LockName> holders) {
-        EntryBuilder filling = new EntryBuilder(chores);
-        for (Iterator<Question> each = unsent.values().iterator(); each.hasNext() && !filling.isFull(); ) {
+    SentEntry fill(List<Command> maintenance, boolean mark, Optional<Digest> digest, ToLongFunction<LockName> holders) {
+        EntryBuilder filling = new EntryBuilder(maintenance);
+        for (Iterator<AwaitedRequest> each = unsent.values().iterator(); each.hasNext() && !filling.isFull(); ) {
             filling.add(each.next());
             each.remove();
         }
@@ -194,22 +194,22 @@ final class LogOutbox {
     private SentEntry hand(SentEntry sent) {
         inFlight = sent;
         unseen.put(sent.number(), sent);
-        if (unseen.size() > 2 * MOST_UNSEEN) {
+        if (unseen.size() > 2 * MAX_UNDELIVERED) {
             unseen.values().removeIf(old -> old.failed);
         }
         return sent;
     }
 
-    /** One entry in the making. */
+    /** Collects the commands of one entry. */
     private final class EntryBuilder {
         private final List<Command> commands;
         private final List<PendingRequest> pending = new ArrayList<>();
-        private final Map<Integer, Question> questions = new LinkedHashMap<>();
+        private final Map<Integer, AwaitedRequest> awaitedRequests = new LinkedHashMap<>();
         private final Map<LockName, List<LockOperation.BreakHolds>> breaking = new LinkedHashMap<>();
         private int characters;
 
-        EntryBuilder(List<Command> chores) {
-            commands = new ArrayList<>(chores);
+        EntryBuilder(List<Command> maintenance) {
+            commands = new ArrayList<>(maintenance);
         }
 
         boolean isFull() {
@@ -217,9 +217,9 @@ final class LogOutbox {
                     || characters >= settings.pace().characters();
         }
 
-        void add(Question question) {
-            questions.put(commands.size(), question);
-            commands.add(question.command);
+        void add(AwaitedRequest awaited) {
+            awaitedRequests.put(commands.size(), awaited);
+            commands.add(awaited.command);
         }
 
         void add(LockName name, List<LockOperation.BreakHolds> operations, long token) {
@@ -244,7 +244,7 @@ final class LogOutbox {
             numbers++;
             SentEntry sent = new SentEntry(new LogEntry(settings.writer(), numbers, commands, mark, digest));
             sent.pending.addAll(pending);
-            sent.questions.putAll(questions);
+            sent.awaitedRequests.putAll(awaitedRequests);
             sent.breaks.putAll(breaking);
             return sent;
         }
@@ -266,7 +266,7 @@ final class LogOutbox {
         return sent;
     }
 
-    /** The append that is under way failed: what it carried is sent again, and its questions are answered. */
+    /** Handles a failed append: queues its lock operations again, and fails its session requests and all reads. */
     SentEntry failed(LockException why, long now, AnswerReceiver answers) {
         SentEntry sent = landed();
         failures++;
@@ -284,8 +284,10 @@ final class LogOutbox {
         sent.breaks.forEach((name, operations) ->
                 breaks.computeIfAbsent(name, absent -> new ArrayList<>()).addAll(operations));
         sent.breaks.clear();
-        sent.questions.values().forEach(question -> answers.answer(question.ticket, new BackendResponse.Failed(why)));
-        sent.questions.clear();
+        sent.awaitedRequests
+                .values()
+                .forEach(awaited -> answers.answer(awaited.ticket, new BackendResponse.Failed(why)));
+        sent.awaitedRequests.clear();
     }
 
     private void failReads(LockException why, AnswerReceiver answers) {
@@ -293,14 +295,17 @@ final class LogOutbox {
         reads.clear();
     }
 
-    /** There is no log to ask: answers all questions. */
-    void failQuestions(LockException why, AnswerReceiver answers) {
+    /** Fails the unsent session requests and all reads, because the log cannot be used. */
+    void failAwaitedRequests(LockException why, AnswerReceiver answers) {
         unsent.keySet().forEach(ticket -> answers.answer(ticket, new BackendResponse.Failed(why)));
         unsent.clear();
         failReads(why, answers);
     }
 
-    /** Returns the entries that should have been at or before an index, and were not; they are sent again. */
+    /**
+     * Returns the entries that the log confirmed up to this index but never delivered, and queues their operations
+     * again.
+     */
     List<SentEntry> lostBefore(long index, LockException why, AnswerReceiver answers) {
         List<SentEntry> lost = new ArrayList<>();
         for (SentEntry sent : unseen.values()) {
@@ -323,7 +328,7 @@ final class LogOutbox {
                         && command.token() == token);
     }
 
-    /** An entry of this participant was applied. */
+    /** Passes the replies to one of this participant's own entries to the listener. */
     void seen(LogEntry entry, List<Reply> replies, ReplyListener listener) {
         SentEntry sent = unseen.remove(entry.number());
         for (int i = 0; i < replies.size(); i++) {
@@ -331,11 +336,11 @@ final class LogOutbox {
             Command command = entry.commands().get(i);
             PendingRequest pending =
                     command instanceof Command.ClientCommand requested ? requests.answered(requested.request()) : null;
-            Question question = sent == null ? null : sent.questions.get(i);
+            AwaitedRequest awaited = sent == null ? null : sent.awaitedRequests.get(i);
             if (pending != null) {
                 listener.requested(pending, reply);
-            } else if (question != null) {
-                listener.answered(question.ticket, reply, command instanceof Command.CloseSession);
+            } else if (awaited != null) {
+                listener.answered(awaited.ticket, reply, command instanceof Command.CloseSession);
             }
         }
         if (sent != null) {

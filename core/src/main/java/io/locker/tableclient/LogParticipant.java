@@ -93,9 +93,9 @@ public final class LogParticipant {
     private final List<Answer> answers = new ArrayList<>();
     private final TableClaims claims;
     private final LogOutbox outbox;
-    private final ExpiryAndSnapshotScheduler chores;
+    private final ExpiryAndSnapshotScheduler scheduler;
 
-    private final ReplicaSync member;
+    private final ReplicaSync sync;
     private final ObservedSessions observed = new ObservedSessions();
 
     /** Sessions whose request numbers were discarded by a stop. They must end before a restart. */
@@ -107,16 +107,16 @@ public final class LogParticipant {
     public LogParticipant(ParticipantSettings settings, long now) {
         this.settings = settings;
         ownEntryAt = now;
-        member = new ReplicaSync(settings, now);
+        sync = new ReplicaSync(settings, now);
         claims = new TableClaims(settings, requests, updates);
         outbox = new LogOutbox(settings, requests, now);
-        chores = new ExpiryAndSnapshotScheduler(settings, member.replica(), now);
+        scheduler = new ExpiryAndSnapshotScheduler(settings, sync.replica(), now);
     }
 
     /** Submits an operation. */
     public void want(LockName name, LockOperation operation, long now) {
-        member.begin();
-        if (member.stopped() != null) {
+        sync.begin();
+        if (sync.stopped() != null) {
             updates.add(new ClaimUpdate.Failed(operation.id(), unavailable()));
         } else if (operation instanceof LockOperation.BreakHolds breaking) {
             outbox.breakHolds(name, breaking);
@@ -132,13 +132,13 @@ public final class LogParticipant {
      * @return the number that identifies the request
      */
     public long ask(BackendRequest request) {
-        member.begin();
+        sync.begin();
         if (request instanceof BackendRequest.OpenSession open) {
-            chores.opened(open.session().id());
+            scheduler.opened(open.session().id());
         } else if (request instanceof BackendRequest.CloseSession close) {
-            chores.closed(close.session());
+            scheduler.closed(close.session());
         }
-        if (member.stopped() != null && request instanceof BackendRequest.Heartbeat) {
+        if (sync.stopped() != null && request instanceof BackendRequest.Heartbeat) {
             long ticket = outbox.read();
             outbox.abandon(ticket);
             answer(ticket, new BackendResponse.Alive(false));
@@ -153,13 +153,13 @@ public final class LogParticipant {
      * @return the number that identifies the request
      */
     public long read() {
-        member.begin();
+        sync.begin();
         return answerStopped(outbox.read());
     }
 
     private long answerStopped(long ticket) {
-        if (member.stopped() != null) {
-            outbox.failQuestions(unavailable(), this::answer);
+        if (sync.stopped() != null) {
+            outbox.failAwaitedRequests(unavailable(), this::answer);
         }
         return ticket;
     }
@@ -172,24 +172,24 @@ public final class LogParticipant {
      * @return false if I/O is in progress or due, in which case nothing has changed
      */
     public boolean suspendIfIdle(long now) {
-        if (member.hasTask() || outbox.isAppending() || outbox.hasWork()) {
+        if (sync.hasTask() || outbox.isAppending() || outbox.hasWork()) {
             return false;
         }
-        member.unfollowed(now);
-        member.suspend();
+        sync.unfollowed(now);
+        sync.suspend();
         return true;
     }
 
     /** Lets a stopped participant try again, because an operator may have replaced the log. */
     public void restartIfStopped(long now) {
         if (stoppedSessions.isEmpty()) {
-            member.restart(now);
+            sync.restart(now);
         }
     }
 
     /** A stop needs an operator, so callers do not wait for it to pass. */
     private BackendUnavailableException unavailable() {
-        return BackendUnavailableException.lasting(String.valueOf(member.stopped()), null);
+        return BackendUnavailableException.lasting(String.valueOf(sync.stopped()), null);
     }
 
     /**
@@ -205,7 +205,7 @@ public final class LogParticipant {
     /** Ends all claims of a session that has ended. */
     public void sessionEnded(String session, Function<LockName, LockException> why) {
         claims.sessionEnded(session, why);
-        chores.closed(session);
+        scheduler.closed(session);
         stoppedSessions.remove(session);
     }
 
@@ -219,26 +219,26 @@ public final class LogParticipant {
         if (!outbox.isFree(now)) {
             return null;
         }
-        if (member.needsBarrier(now)) {
+        if (sync.needsBarrier(now)) {
             SentEntry sent = outbox.barrier();
-            member.barrier(sent.number());
+            sync.barrier(sent.number());
             return LogEntryCodec.encode(sent.entry());
         }
-        if (member.phase() != Phase.SERVING || outbox.isFlooded()) {
+        if (sync.phase() != Phase.SERVING || outbox.isFlooded()) {
             return null;
         }
-        if (!outbox.hasWork() && (member.isSuspended() || !chores.isDue(now))) {
+        if (!outbox.hasWork() && (sync.isSuspended() || !scheduler.isDue(now))) {
             return null;
         }
-        boolean due = chores.isDue(now);
+        boolean due = scheduler.isDue(now);
         List<Command> commands = new ArrayList<>(claims.tokens().repair(table()));
-        commands.addAll(due ? chores.commands(now) : List.of());
-        boolean mark = due && chores.marks(now);
-        SentEntry sent = outbox.fill(commands, mark, chores.digest(), this::brokenToken);
+        commands.addAll(due ? scheduler.commands(now) : List.of());
+        boolean mark = due && scheduler.marks(now);
+        SentEntry sent = outbox.fill(commands, mark, scheduler.digest(), this::brokenToken);
         return sent == null ? null : LogEntryCodec.encode(sent.entry());
     }
 
-    /** The token of whoever holds a lock now; 0 if nobody does. */
+    /** Returns the token of the lock's current holder; 0 if there is none. */
     private long brokenToken(LockName name) {
         return table().lock(name).map(SessionCommandTranslator::token).orElse(0L);
     }
@@ -246,10 +246,9 @@ public final class LogParticipant {
     /** Records that the entry was appended. */
     public void appended(long index, long now) {
         SentEntry sent = outbox.appended(index);
-        boolean shorter = member.appended(sent.number(), index, now);
-        boolean lost =
-                member.replica().index() >= index && lost(member.replica().index());
-        if (shorter || (lost && member.phase() == Phase.SERVING)) {
+        boolean shorter = sync.appended(sent.number(), index, now);
+        boolean lost = sync.replica().index() >= index && lost(sync.replica().index());
+        if (shorter || (lost && sync.phase() == Phase.SERVING)) {
             beginAgain(now); // the log has fewer entries than were applied here
         }
     }
@@ -257,8 +256,8 @@ public final class LogParticipant {
     /** Records that the append failed, or that its outcome is unknown. */
     public void appendFailed(LockException why, long now) {
         SentEntry sent = outbox.failed(why, now, this::answer);
-        sent.entry().digest().ifPresent(chores::sayAgain);
-        member.barrierLost(sent.number());
+        sent.entry().digest().ifPresent(scheduler::resendDigest);
+        sync.barrierLost(sent.number());
         if (outbox.failures() >= settings.pace().maxFailures() || BackendBugException.isCauseOf(why)) {
             giveUp(why);
         }
@@ -271,17 +270,17 @@ public final class LogParticipant {
         }
         requests.all().forEach(pending -> claims.refuse(pending, why));
         outbox.takeBreaks().forEach(breaking -> updates.add(new ClaimUpdate.Failed(breaking.id(), why)));
-        outbox.failQuestions(why, this::answer);
-        member.suspend();
+        outbox.failAwaitedRequests(why, this::answer);
+        sync.suspend();
     }
 
-    /** Entries that the log said it has taken, and that were not where it said, are lost: they are sent again. */
+    /** Resends the entries that the log confirmed but never delivered, and returns whether there were any. */
     private boolean lost(long upTo) {
         OutcomeUnknownException why = new OutcomeUnknownException("The log has lost the entry.", null);
         List<SentEntry> lost = outbox.lostBefore(upTo, why, this::answer);
         for (SentEntry sent : lost) {
-            member.barrierLost(sent.number());
-            sent.entry().digest().ifPresent(chores::sayAgain);
+            sync.barrierLost(sent.number());
+            sent.entry().digest().ifPresent(scheduler::resendDigest);
             sent.work().forEach(pending -> claims.giveUp(pending, why));
         }
         return !lost.isEmpty();
@@ -299,17 +298,17 @@ public final class LogParticipant {
      * @return the task; null if one is running or there is nothing to do
      */
     public @Nullable ReplicaIoRequest nextTask(boolean saves, long now) {
-        return member.nextTask(saves ? chores.toSave() : null, outbox.hasHeartbeat(), now);
+        return sync.nextTask(saves ? scheduler.toSave() : null, outbox.hasHeartbeat(), now);
     }
 
     /** Handles the result of {@link ReplicaIoRequest.LoadSnapshot}. */
     public void loaded(Optional<Snapshot> newest, long madeAt, long now) {
-        if (member.hasLostEntries(madeAt)) {
+        if (sync.hasLostEntries(madeAt)) {
             claims.raiseFloors();
         }
         try {
-            if (member.loaded(newest, madeAt)) {
-                chores.begin(member.replica(), now);
+            if (sync.loaded(newest, madeAt)) {
+                scheduler.begin(sync.replica(), now);
             }
         } catch (UnreadableDataException | DivergedException e) {
             stop(e, now);
@@ -318,24 +317,24 @@ public final class LogParticipant {
 
     /** Records that the delivery of entries has started. */
     public void followed() {
-        member.done();
+        sync.done();
     }
 
     /** Records that the snapshot was saved. */
     public void saved() {
-        if (member.done() instanceof ReplicaIoRequest.SaveSnapshot save) {
-            chores.saved(save.snapshot());
+        if (sync.done() instanceof ReplicaIoRequest.SaveSnapshot save) {
+            scheduler.saved(save.snapshot());
         }
     }
 
     /** Records that the current task failed. */
     public void taskFailed(LockException why, long now) {
-        if (member.isSaving() && Refusals.isLasting(why)) {
-            chores.discardSnapshot();
+        if (sync.isSaving() && Refusals.isLasting(why)) {
+            scheduler.discardSnapshot();
         }
-        int failures = member.failed(now);
+        int failures = sync.failed(now);
         if (failures > 0) {
-            outbox.failQuestions(why, this::answer);
+            outbox.failAwaitedRequests(why, this::answer);
         }
         if (failures >= settings.pace().maxFailures()) {
             giveUp(why);
@@ -344,35 +343,35 @@ public final class LogParticipant {
 
     /** Records that the delivery of entries has ended. */
     public void unfollowed(long now) {
-        member.unfollowed(now);
+        sync.unfollowed(now);
     }
 
-    /** The table may not be that of the others. */
+    /** Restarts from the newest snapshot, because this replica may differ from the others. */
     private void beginAgain(long now) {
-        if (!member.beginAgain(now)) {
+        if (!sync.beginAgain(now)) {
             stop(
                     new DivergedException("The log's newest snapshot does not match the entry at its index. index="
-                            + member.replica().index()),
+                            + sync.replica().index()),
                     now);
         }
     }
 
     private void stop(RuntimeException why, long now) {
         String stopped = "This client has stopped following the log: " + why.getMessage();
-        member.stop(stopped, now);
+        sync.stop(stopped, now);
         stoppedSessions.addAll(requests.sessions());
         claims.stop(stopped);
-        outbox.failQuestions(unavailable(), this::answer);
+        outbox.failAwaitedRequests(unavailable(), this::answer);
     }
 
     /** Handles an entry of the log. */
     public void onEntry(Entry entry, long now) {
-        member.heard(now);
-        switch (member.placeOf(entry)) {
+        sync.heard(now);
+        switch (sync.placeOf(entry)) {
             case ANOTHER -> beginAgain(now);
             case NEXT -> {
                 try {
-                    AppliedEntry applied = member.replica().apply(entry);
+                    AppliedEntry applied = sync.replica().apply(entry);
                     observed.applied(entry.time(), applied.events());
                     apply(applied, now);
                 } catch (UnreadableDataException | DivergedException e) {
@@ -380,27 +379,27 @@ public final class LogParticipant {
                 }
             }
             case PASSED -> {
-                // It was applied before, or nobody follows any more.
+                // The entry was applied before, or the participant no longer follows the log.
             }
         }
     }
 
     private void apply(AppliedEntry applied, long now) {
         LogEntry entry = applied.entry();
-        boolean wasServing = member.phase() == Phase.SERVING;
-        chores.seen(entry, now);
+        boolean wasServing = sync.phase() == Phase.SERVING;
+        scheduler.seen(entry, now);
         if (entry.writer().equals(settings.writer())) {
             ownEntryAt = now;
             seenOwn(entry, applied.replies(), now);
         }
-        boolean caughtUp = !wasServing && member.phase() == Phase.SERVING;
+        boolean caughtUp = !wasServing && sync.phase() == Phase.SERVING;
         // A log that became shorter may never reach the index of an entry that it confirmed before the barrier.
-        lost(caughtUp ? Long.MAX_VALUE : member.replica().index());
+        lost(caughtUp ? Long.MAX_VALUE : sync.replica().index());
         if (caughtUp && table().grants() < claims.tokens().highest()) {
             outbox.read(); // causes an entry, which raises the tokens
         }
-        if (member.phase() == Phase.CATCHING_UP) {
-            return; // what happened before is looked at as a whole once it has caught up
+        if (sync.phase() == Phase.CATCHING_UP) {
+            return; // the claims are compared with the table once the replica has caught up
         }
         for (Event event : applied.events()) {
             if (event instanceof Event.ClaimEvent ofClaim) {
@@ -411,7 +410,7 @@ public final class LogParticipant {
     }
 
     private void seenOwn(LogEntry entry, List<Reply> replies, long now) {
-        if (member.passes(entry.number())) {
+        if (sync.passes(entry.number())) {
             observed.caughtUp(table());
             claims.switchSource(new ClaimStatusSource.TableClaimStatus(table()), requests.sessions(), now);
         }
@@ -454,20 +453,20 @@ public final class LogParticipant {
      * @return the time; far in the future if there is nothing to do
      */
     public long due(long now) {
-        long due = member.due(chores.toSave(), outbox.hasHeartbeat(), now) - now;
+        long due = sync.due(scheduler.toSave(), outbox.hasHeartbeat(), now) - now;
         boolean serves =
-                member.phase() == Phase.SERVING && !outbox.isFlooded() && (!member.isSuspended() || outbox.hasWork());
-        if (!outbox.isAppending() && (serves || member.needsBarrier(now))) {
+                sync.phase() == Phase.SERVING && !outbox.isFlooded() && (!sync.isSuspended() || outbox.hasWork());
+        if (!outbox.isAppending() && (serves || sync.needsBarrier(now))) {
             boolean works = !serves || outbox.hasWork();
             long ready = outbox.notBefore() - now;
-            due = Math.min(due, works ? ready : Math.max(chores.due(now) - now, ready));
+            due = Math.min(due, works ? ready : Math.max(scheduler.due(now) - now, ready));
         }
         return now + due;
     }
 
     /** Returns this participant's live lock table, which may lag behind the log. */
     public LockTable table() {
-        return member.replica().table();
+        return sync.replica().table();
     }
 
     /**
@@ -495,13 +494,13 @@ public final class LogParticipant {
     public Liveness liveness(String session, long now) {
         return table().session(session)
                 .map(open ->
-                        observed.wasActive(open) && !chores.isSilent(open, now) ? Liveness.ALIVE : Liveness.UNKNOWN)
+                        observed.wasActive(open) && !scheduler.isSilent(open, now) ? Liveness.ALIVE : Liveness.UNKNOWN)
                 .orElse(observed.hasExpired(session) ? Liveness.DEAD : Liveness.ALIVE);
     }
 
     /** Returns the progress in catching up with the log. */
     public Progress progress() {
-        return member.progress();
+        return sync.progress();
     }
 
     /**
@@ -510,7 +509,7 @@ public final class LogParticipant {
      * @return the reason; null if it has not stopped
      */
     public @Nullable String stopped() {
-        return member.stopped();
+        return sync.stopped();
     }
 
     /** Returns and clears the latest warning about decreased tokens; null if there is none. */

@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingRequests {
     private final Map<String, SessionRequests> sessions = new TreeMap<>();
-    /** In the order in which they were made: what undoes something must not come before it. */
+    /** The unsent requests in order of creation, so that a withdrawal never precedes its acquire. */
     private final TreeMap<Long, PendingRequest> toSend = new TreeMap<>();
 
     private long made;
 
-    /** The numbers of one session. */
+    /** The unanswered requests of one session, and the last number that it has used. */
     private static final class SessionRequests {
-        /** In the order of their numbers, in which they are made. */
+        /** The unanswered requests, in ascending order of their numbers. */
         private final Map<Long, PendingRequest> open = new LinkedHashMap<>();
 
         private long last;
@@ -39,18 +39,18 @@ final class PendingRequests {
         }
     }
 
-    /** One request until it is answered. */
+    /** A request that has not been answered yet. */
     static final class PendingRequest {
         final LockOperation operation;
-        /** The claim that the table knows. */
+        /** The id under which the table knows the claim. */
         final ClaimId at;
-        /** It has been sent, and may have been taken by the log. */
+        /** Whether the request has been sent, and so may have been executed. */
         boolean maybeDone;
-        /** It is a release that a service has accepted ahead of its answer, and its owner was told. */
+        /** Whether this is a deferred release that the service has accepted, and whose owner has been notified. */
         boolean accepted;
-        /** How often it has been sent. */
+        /** How often the request has been sent. */
         int sent;
-        /** How often a service said that it could not carry it out. */
+        /** How often the service has reported that the request failed. */
         int failures;
 
         private final long order;
@@ -106,14 +106,14 @@ final class PendingRequests {
         return pending.command.apply(new RequestId(session, pending.number, Math.min(done, pending.number - 1)));
     }
 
-    /** What carried it did not arrive, or nobody knows: it is to be sent again, unless it was answered meanwhile. */
+    /** Queues a request again after a failure or an unknown outcome, unless it has been answered meanwhile. */
     void again(PendingRequest pending) {
         if (isOpen(pending)) {
             toSend.put(pending.order, pending);
         }
     }
 
-    /** Returns the request that was answered, once; null if nobody waits for it any more. */
+    /** Removes and returns an answered request; null if it is no longer pending. */
     @Nullable
     PendingRequest answered(RequestId request) {
         SessionRequests numbers = sessions.get(request.session());
@@ -139,7 +139,7 @@ final class PendingRequests {
         toSend.remove(pending.order);
     }
 
-    /** The claims that wait with work at a lock, without those to which results are on their way. */
+    /** Returns the waiting claims that carry merged work, except those whose results are being sent. */
     List<Claim> unsettledWork(LockView lock) {
         Set<ClaimId> settled = new TreeSet<>();
         for (PendingRequest pending : all()) {
@@ -166,7 +166,7 @@ final class PendingRequests {
         return left;
     }
 
-    /** The sessions that have asked for anything and are not over. */
+    /** Returns the sessions that have made a request and have not ended. */
     Set<String> sessions() {
         return sessions.keySet();
     }

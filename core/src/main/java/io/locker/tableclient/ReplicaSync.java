@@ -13,22 +13,22 @@ import io.locker.tableclient.ReplicaIoRequest.SaveSnapshot;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** How a participant joins the log, follows it, notices that it is another one, and begins again. */
+/** Keeps a replica in step with the log: joins the log, follows it, and restarts if its entries have changed. */
 final class ReplicaSync {
     private static final Backoff BACKOFF = Backoff.ofMillis(40, 1_280);
     private static final long REFOLLOW_DELAY = 20_000_000L;
     private static final long RESTART_DELAY = 5_000_000_000L;
-    private static final int MOST_MISMATCHES = 10;
-    /** After how long without any entry a barrier that was appended may have been lost, in slots. */
+    private static final int MAX_MISMATCHES = 10;
+    /** The number of slots without any delivery after which an appended barrier may have been lost. */
     private static final int QUIET_SLOTS = 20;
 
-    /** How an entry that arrives stands to what was applied. */
+    /** The position of a delivered entry relative to those that have been applied. */
     enum EntryPosition {
-        /** It was applied, or is none of our business. */
+        /** The entry has already been applied, or the participant is not following the log. */
         PASSED,
-        /** It is to be applied now. */
+        /** The entry is the next one to apply. */
         NEXT,
-        /** The log has another entry where we have applied one. */
+        /** The log no longer has the entry that this replica applied last. */
         ANOTHER
     }
 
@@ -41,7 +41,7 @@ final class ReplicaSync {
     private int mismatches;
     private boolean overlaps;
     private boolean following;
-    private @Nullable ReplicaIoRequest inHand;
+    private @Nullable ReplicaIoRequest currentTask;
     private final RetryDelay retry;
     private boolean suspended;
     private int failures;
@@ -73,7 +73,7 @@ final class ReplicaSync {
         return new Progress(phase, replica.index(), target);
     }
 
-    /** Somebody wants something. */
+    /** Starts or resumes following the log, because a request has arrived. */
     void begin() {
         suspended = false;
         phase = phase == Phase.NEW ? Phase.JOINING : phase;
@@ -90,7 +90,7 @@ final class ReplicaSync {
 
     /** Joins like a new client if this one has stopped, but not more often than every few seconds. */
     void restart(long now) {
-        if (phase == Phase.STOPPED && inHand == null && now - retry.endsAt(false) >= 0) {
+        if (phase == Phase.STOPPED && currentTask == null && now - retry.endsAt(false) >= 0) {
             stopped = null;
             damaged = true;
             mismatches = 0;
@@ -99,11 +99,11 @@ final class ReplicaSync {
     }
 
     boolean hasTask() {
-        return inHand != null;
+        return currentTask != null;
     }
 
     boolean isSaving() {
-        return inHand instanceof SaveSnapshot;
+        return currentTask instanceof SaveSnapshot;
     }
 
     /** Whether the log with this creation time lacks entries that were applied here. */
@@ -124,18 +124,18 @@ final class ReplicaSync {
         target = 0;
     }
 
-    /** Whether an entry is to be appended that shows when all before it has been applied. */
+    /** Returns whether to append a barrier: an empty entry whose delivery shows that the replica has caught up. */
     boolean needsBarrier(long now) {
         boolean catchesUp = phase == Phase.CATCHING_UP && following && !suspended;
         return catchesUp && (barrier == 0 || (target != 0 && now - quietUntil >= 0));
     }
 
-    /** Such an entry is appended. A further one asks whether the log still has the first. */
+    /** Records that a barrier was sent. Later barriers serve only in case the log has lost the first. */
     void barrier(long number) {
         barrier = barrier == 0 ? number : barrier;
     }
 
-    /** An entry was appended; says whether it shows that the log is shorter than what was applied. */
+    /** Records an append, and returns whether its index shows that the log has lost applied entries. */
     boolean appended(long number, long index, long now) {
         boolean isBarrier = barrier != 0 && number >= barrier;
         if (isBarrier) {
@@ -145,7 +145,7 @@ final class ReplicaSync {
         return isBarrier && phase == Phase.CATCHING_UP && index <= replica.index();
     }
 
-    /** The log delivers, so that what was appended will come. */
+    /** Records a delivery, which postpones the next barrier. */
     void heard(long now) {
         quietUntil = now + QUIET_SLOTS * settings.slot();
     }
@@ -154,7 +154,7 @@ final class ReplicaSync {
         barrier = number == barrier ? 0 : barrier;
     }
 
-    /** An entry of our own was applied; says whether we take part from now on. */
+    /** Records that one of this participant's entries was applied, and returns whether it completes the catch-up. */
     boolean passes(long number) {
         if (phase != Phase.CATCHING_UP || barrier == 0 || number < barrier) {
             return false;
@@ -165,7 +165,7 @@ final class ReplicaSync {
 
     @Nullable
     ReplicaIoRequest nextTask(@Nullable Snapshot toSave, boolean heartbeatWaits, long now) {
-        if (inHand != null
+        if (currentTask != null
                 || suspended
                 || now - retry.endsAt(heartbeatWaits && phase != Phase.SERVING) < 0
                 || phase == Phase.NEW
@@ -173,22 +173,22 @@ final class ReplicaSync {
             return null;
         }
         if (phase == Phase.JOINING) {
-            inHand = new LoadSnapshot(damaged ? 0 : replica.index(), logMadeAt);
+            currentTask = new LoadSnapshot(damaged ? 0 : replica.index(), logMadeAt);
         } else if (!following) {
             overlaps = replica.index() > 0;
             following = true;
-            inHand = new Follow(Math.max(1, replica.index()));
+            currentTask = new Follow(Math.max(1, replica.index()));
         } else if (phase == Phase.SERVING && toSave != null) {
-            inHand = new SaveSnapshot(toSave);
+            currentTask = new SaveSnapshot(toSave);
         }
-        return inHand;
+        return currentTask;
     }
 
     /** When there will be a task; far in the future if there is none. */
     long due(@Nullable Snapshot toSave, boolean heartbeatWaits, long now) {
         boolean takesPart = phase != Phase.STOPPED && phase != Phase.NEW && !suspended;
         boolean saves = phase == Phase.SERVING && toSave != null;
-        boolean due = inHand == null && takesPart && (phase == Phase.JOINING || !following || saves);
+        boolean due = currentTask == null && takesPart && (phase == Phase.JOINING || !following || saves);
         if (due) {
             return now + Math.max(0, retry.endsAt(heartbeatWaits && phase != Phase.SERVING) - now);
         }
@@ -196,19 +196,22 @@ final class ReplicaSync {
         return waits ? quietUntil : now + Long.MAX_VALUE / 4;
     }
 
-    /** The task is done; returns it. */
+    /** Records that the current task has succeeded, and returns it. */
     @Nullable
     ReplicaIoRequest done() {
-        ReplicaIoRequest done = inHand;
-        inHand = null;
+        ReplicaIoRequest done = currentTask;
+        currentTask = null;
         failures = 0;
         return done;
     }
 
-    /** The task failed; returns how often in a row there was no log to follow. */
+    /**
+     * Records that the current task has failed. Returns the number of consecutive failures, or 0 if the participant
+     * need not join again.
+     */
     int failed(long now) {
         boolean saved = isSaving();
-        inHand = null;
+        currentTask = null;
         failures++;
         retry.start(BACKOFF.delay(failures), now);
         if (saved || phase == Phase.STOPPED) {
@@ -218,7 +221,7 @@ final class ReplicaSync {
         return failures;
     }
 
-    /** Takes what the log has, and says whether the table is another one now. */
+    /** Handles the loaded snapshot, and returns whether the replica was replaced. */
     boolean loaded(Optional<Snapshot> newest, long madeAt) {
         done();
         damaged = hasLostEntries(madeAt);
@@ -247,7 +250,7 @@ final class ReplicaSync {
         damaged = true;
         enter(Phase.JOINING);
         retry.start(BACKOFF.delay(mismatches), now);
-        return mismatches <= MOST_MISMATCHES;
+        return mismatches <= MAX_MISMATCHES;
     }
 
     EntryPosition placeOf(Entry entry) {

@@ -11,20 +11,20 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a service has said about the claims of this process. How they all stand is known only at the moment at which a
- * session is resumed; what a service has not said may be true.
+ * The status of this process's claims as a service has reported it. The report is complete only while a session is
+ * being resumed; at other times, any claim may still be in the table.
  */
 final class ServiceClaimStatusSource implements ClaimStatusSource {
     private final Map<ClaimId, ClaimStatus> standings = new LinkedHashMap<>();
     private boolean complete;
 
-    /** How all claims of a session stand now. */
+    /** Records the complete status of a resumed session's claims. */
     void begin(List<ClaimStatus> said) {
         said.forEach(standing -> standings.putIfAbsent(standing.claim(), standing));
         complete = true;
     }
 
-    /** What was said last may not be true any more. */
+    /** Discards the report, because later events can outdate it. */
     void end() {
         standings.clear();
         complete = false;

@@ -24,10 +24,10 @@ import io.locker.statemachine.Event;
 import io.locker.statemachine.Reply;
 import io.locker.statemachine.Reply.Refusal;
 import io.locker.tableclient.PendingRequests.PendingRequest;
+import io.locker.tableclient.ServiceOutbox.AwaitedRequest;
 import io.locker.tableclient.ServiceOutbox.CallSubject;
 import io.locker.tableclient.ServiceOutbox.ClaimRequest;
 import io.locker.tableclient.ServiceOutbox.PendingBreak;
-import io.locker.tableclient.ServiceOutbox.Question;
 import io.locker.tableclient.ServiceOutbox.SessionResumption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -57,8 +57,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
  */
 public final class ServiceClient {
-    /** A connection may be silent for this long also where leases are short. */
-    private static final long LEAST_SILENCE = 500_000_000L;
+    /** The silence that the client tolerates on a connection even if its leases are short. */
+    private static final long MIN_SILENCE = 500_000_000L;
 
     private static final long NEVER = Long.MAX_VALUE / 4;
 
@@ -74,12 +74,12 @@ public final class ServiceClient {
     private final long requestTimeout;
     private final PendingRequests requests = new PendingRequests();
     private final ServiceOutbox outbox = new ServiceOutbox(requests);
-    private final ServiceClaimStatusSource ground = new ServiceClaimStatusSource();
+    private final ServiceClaimStatusSource statusSource = new ServiceClaimStatusSource();
     private final List<ClaimUpdate> updates = new ArrayList<>();
     private final List<AnsweredQuestion> answers = new ArrayList<>();
     private final TableClaims claims;
     /** The leases of the sessions that are open as far as is known. */
-    private final Map<String, Long> living = new LinkedHashMap<>();
+    private final Map<String, Long> liveSessions = new LinkedHashMap<>();
 
     private final Set<String> endedSessions = new TreeSet<>();
     private final ServiceConnectionState connection;
@@ -90,7 +90,7 @@ public final class ServiceClient {
         this.requestTimeout = requestTimeout;
         connection = new ServiceConnectionState(requestTimeout, outbox::hasHeartbeat, now);
         claims = new TableClaims(settings, requests, updates);
-        claims.switchSource(ground, Set.of(), now);
+        claims.switchSource(statusSource, Set.of(), now);
     }
 
     /** Submits an operation. */
@@ -113,11 +113,11 @@ public final class ServiceClient {
         if (request instanceof BackendRequest.CloseSession close) {
             forget(close.session());
         }
-        Question question =
+        AwaitedRequest awaited =
                 outbox.ask(id -> new ServiceCall.ExecuteCommand(id, SessionCommandTranslator.command(request)));
-        question.opens = request instanceof BackendRequest.OpenSession open ? open.session() : null;
-        question.isHeartbeat = request instanceof BackendRequest.Heartbeat;
-        return question.ticket;
+        awaited.opens = request instanceof BackendRequest.OpenSession open ? open.session() : null;
+        awaited.isHeartbeat = request instanceof BackendRequest.Heartbeat;
+        return awaited.ticket;
     }
 
     /**
@@ -150,8 +150,8 @@ public final class ServiceClient {
      * @return whether the request may still have been executed
      */
     public boolean abandon(long ticket) {
-        Question question = outbox.take(ticket);
-        return question == null || question.maybeDone;
+        AwaitedRequest awaited = outbox.take(ticket);
+        return awaited == null || awaited.maybeDone;
     }
 
     /**
@@ -166,7 +166,7 @@ public final class ServiceClient {
     }
 
     private void forget(String session) {
-        living.remove(session);
+        liveSessions.remove(session);
         outbox.sessionEnded(session);
     }
 
@@ -214,7 +214,7 @@ public final class ServiceClient {
     /** Records that a connection has opened. */
     public void connected(long now) {
         connection.opened(now);
-        outbox.resume(living.keySet());
+        outbox.resume(liveSessions.keySet());
     }
 
     /** Records that the connection has ended, or could not be opened. */
@@ -228,14 +228,13 @@ public final class ServiceClient {
             for (PendingRequest pending : requests.all()) {
                 claims.giveUp(pending, TableClaims.told(pending.maybeDone, why));
             }
-            giveUpQuestions(why);
+            failAwaitedRequests(why);
         }
     }
 
-    private void giveUpQuestions(LockException why) {
-        for (Question question : outbox.takeQuestions()) {
-            answers.add(
-                    new AnsweredQuestion(question.ticket, new Failed(0, TableClaims.told(question.maybeDone, why))));
+    private void failAwaitedRequests(LockException why) {
+        for (AwaitedRequest awaited : outbox.takeAwaitedRequests()) {
+            answers.add(new AnsweredQuestion(awaited.ticket, new Failed(0, TableClaims.told(awaited.maybeDone, why))));
         }
         for (PendingBreak breaking : outbox.takeBreaks()) {
             updates.add(new ClaimUpdate.Failed(breaking.operation.id(), TableClaims.told(breaking.token != 0, why)));
@@ -270,22 +269,23 @@ public final class ServiceClient {
     }
 
     private @Nullable Long deadAt() {
-        long shortest = living.values().stream().mapToLong(lease -> lease).min().orElse(requestTimeout);
-        return connection.deadAt(outbox.oldest(), Math.max(LEAST_SILENCE, shortest / 4));
+        long shortest =
+                liveSessions.values().stream().mapToLong(lease -> lease).min().orElse(requestTimeout);
+        return connection.deadAt(outbox.oldest(), Math.max(MIN_SILENCE, shortest / 4));
     }
 
     /** Handles the messages received on the current connection. */
-    public void onMessages(List<ServiceMessage> words, long now) {
+    public void onMessages(List<ServiceMessage> messages, long now) {
         connection.heard(now);
-        for (ServiceMessage word : words) {
+        for (ServiceMessage word : messages) {
             if (word instanceof SessionEvent happened) {
                 happened(happened.event(), happened.lock(), now);
             } else if (word instanceof ServiceMessage.ReleaseAccepted accepted) {
                 claims.releaseAccepted(outbox.unanswered(accepted.id()), now);
             } else if (word instanceof Response answer) {
-                CallSubject matter = outbox.answered(answer.id());
-                if (matter != null) {
-                    answered(matter, answer, now);
+                CallSubject subject = outbox.answered(answer.id());
+                if (subject != null) {
+                    answered(subject, answer, now);
                 }
             }
         }
@@ -304,38 +304,38 @@ public final class ServiceClient {
     }
 
     private void sessionIsOver(String session) {
-        if (living.containsKey(session)) {
+        if (liveSessions.containsKey(session)) {
             forget(session);
             endedSessions.add(session);
         }
     }
 
-    private void answered(CallSubject matter, Response answer, long now) {
+    private void answered(CallSubject subject, Response answer, long now) {
         if (answer instanceof Failed failed) {
-            failed(matter, failed.why(), now);
+            failed(subject, failed.why(), now);
             return;
         }
-        if (matter instanceof SessionResumption resuming) {
+        if (subject instanceof SessionResumption resuming) {
             resumed(resuming.session(), answer, now);
             return;
         }
         connection.answered();
-        if (matter instanceof ClaimRequest requesting) {
+        if (subject instanceof ClaimRequest requesting) {
             replied(requesting.pending(), answer, now);
-        } else if (matter instanceof Question question) {
-            if (outbox.take(question.ticket) != null) {
-                opened(question, answer);
-                answers.add(new AnsweredQuestion(question.ticket, answer));
+        } else if (subject instanceof AwaitedRequest awaited) {
+            if (outbox.take(awaited.ticket) != null) {
+                opened(awaited, answer);
+                answers.add(new AnsweredQuestion(awaited.ticket, answer));
             }
-        } else if (matter instanceof PendingBreak breaking) {
+        } else if (subject instanceof PendingBreak breaking) {
             looked(breaking, answer);
         }
     }
 
-    private void opened(Question question, Response answer) {
-        NewSession session = question.opens;
+    private void opened(AwaitedRequest awaited, Response answer) {
+        NewSession session = awaited.opens;
         if (session != null && answer instanceof CommandExecuted replied && replied.reply() instanceof Reply.Done) {
-            living.put(session.id(), session.timeToLive().toNanos());
+            liveSessions.put(session.id(), session.timeToLive().toNanos());
         }
     }
 
@@ -370,7 +370,7 @@ public final class ServiceClient {
     }
 
     private void resumed(String session, Response answer, long now) {
-        if (!(answer instanceof SessionResumed resumed) || !living.containsKey(session)) {
+        if (!(answer instanceof SessionResumed resumed) || !liveSessions.containsKey(session)) {
             return;
         }
         if (!resumed.alive()) {
@@ -383,27 +383,27 @@ public final class ServiceClient {
                 claim.told(standing.surroundings(), now);
             }
         }
-        ground.begin(resumed.standings());
-        claims.switchSource(ground, Set.of(session), now);
-        ground.end();
+        statusSource.begin(resumed.standings());
+        claims.switchSource(statusSource, Set.of(session), now);
+        statusSource.end();
     }
 
-    private void failed(CallSubject matter, LockException why, long now) {
-        boolean mayBeLater = !Refusals.isLasting(why);
-        if (matter instanceof Question question) {
-            if (outbox.take(question.ticket) != null) {
-                answers.add(new AnsweredQuestion(question.ticket, new Failed(0, why)));
+    private void failed(CallSubject subject, LockException why, long now) {
+        boolean mayPass = !Refusals.isLasting(why);
+        if (subject instanceof AwaitedRequest awaited) {
+            if (outbox.take(awaited.ticket) != null) {
+                answers.add(new AnsweredQuestion(awaited.ticket, new Failed(0, why)));
             }
-        } else if (matter instanceof PendingBreak breaking) {
+        } else if (subject instanceof PendingBreak breaking) {
             if (!outbox.isDone(breaking)) {
                 outbox.done(breaking);
                 updates.add(new ClaimUpdate.Failed(breaking.operation.id(), why));
             }
-        } else if (matter instanceof ClaimRequest requesting && requests.isOpen(requesting.pending())) {
-            failed(requesting.pending(), why, mayBeLater, now);
-        } else if (matter instanceof SessionResumption resuming && living.containsKey(resuming.session())) {
-            if (mayBeLater) {
-                outbox.again(matter);
+        } else if (subject instanceof ClaimRequest requesting && requests.isOpen(requesting.pending())) {
+            failed(requesting.pending(), why, mayPass, now);
+        } else if (subject instanceof SessionResumption resuming && liveSessions.containsKey(resuming.session())) {
+            if (mayPass) {
+                outbox.again(subject);
                 connection.pause(1, now);
             } else {
                 sessionIsOver(resuming.session());
@@ -411,18 +411,18 @@ public final class ServiceClient {
         }
     }
 
-    private void failed(PendingRequest pending, LockException why, boolean mayBeLater, long now) {
+    private void failed(PendingRequest pending, LockException why, boolean mayPass, long now) {
         pending.failures++;
         if (pending.sent == 1 && why.effect() == LockException.Effect.NOTHING_CHANGED) {
             pending.maybeDone = false;
         }
         requests.again(pending);
-        if (!mayBeLater) {
+        if (!mayPass) {
             claims.refuse(pending, why);
         } else if (pending.failures >= settings.pace().maxFailures()) {
             claims.giveUp(pending, why);
         }
-        if (mayBeLater || requests.isOpen(pending)) {
+        if (mayPass || requests.isOpen(pending)) {
             connection.pause(pending.failures, now);
         }
     }

@@ -4,7 +4,7 @@ import io.locker.internal.Backoff;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The connection to a service: when to open one, when something may be said, and when it counts as dead. */
+/** Decides when to open a connection to a service, when to send on it, and when it counts as dead. */
 final class ServiceConnectionState {
     private static final Backoff BACKOFF = Backoff.ofMillis(20, 1_280);
 
@@ -31,7 +31,7 @@ final class ServiceConnectionState {
         heardAt = now;
     }
 
-    /** A connection is to be opened, whether or not there is something to say yet. */
+    /** Requests a connection, even if there is nothing to send yet. */
     void want() {
         wanted = true;
     }
@@ -64,7 +64,7 @@ final class ServiceConnectionState {
         heardAt = now;
     }
 
-    /** It is over; returns how often in a row that was so without any answer between. */
+    /** Records the end of the connection, and returns how many have ended since the last response. */
     int ended(long now) {
         state = State.NONE;
         wanted = false;
@@ -81,7 +81,7 @@ final class ServiceConnectionState {
         return state == State.NONE;
     }
 
-    /** Says nothing for a while, the longer the more often it was of no use. */
+    /** Delays sending and connecting, with a back-off for the given number of failures. */
     void pause(int times, long now) {
         retry.start(BACKOFF.delay(times), now);
     }
@@ -103,11 +103,11 @@ final class ServiceConnectionState {
     }
 
     /**
-     * Returns when it counts as dead: nothing was heard for too long although an answer is due, or one answer is
-     * missing for far too long.
+     * Returns when the connection counts as dead: it has been silent for too long while a response is due, or a call
+     * has timed out.
      *
-     * @param oldest when the oldest call was sent that is not answered; null if there is none
-     * @param maxSilence how long it may be silent
+     * @param oldest when the oldest unanswered call was sent; null if there is none
+     * @param maxSilence how long the connection may be silent
      */
     @Nullable
     Long deadAt(@Nullable Long oldest, long maxSilence) {

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * commands to the table.
  */
 public final class ServiceMessageTranslator {
-    /** All grants that are shown have their tokens, so that no revision gives them one. */
+    /** The revision for decoding a document. It has no effect, because a service's grants already have tokens. */
     private static final long ANY_REVISION = 1;
 
     private final LockTable table;
@@ -82,17 +82,17 @@ public final class ServiceMessageTranslator {
         ClaimId answered = command instanceof Command.Acquire acquire && step.reply() instanceof Reply.Granted
                 ? acquire.claim().id()
                 : null;
-        List<SessionEvent> words = new ArrayList<>(step.events().size());
+        List<SessionEvent> messages = new ArrayList<>(step.events().size());
         for (Event event : step.events()) {
             if (event instanceof Event.Granted granted) {
                 if (!granted.claim().equals(answered)) {
-                    words.add(new SessionEvent(event, surroundings(granted.lock())));
+                    messages.add(new SessionEvent(event, surroundings(granted.lock())));
                 }
             } else {
-                words.add(new SessionEvent(event, null));
+                messages.add(new SessionEvent(event, null));
             }
         }
-        return words;
+        return messages;
     }
 
     private LockDetails surroundings(LockName name) {
@@ -123,7 +123,7 @@ public final class ServiceMessageTranslator {
         return new SessionResumed(id, true, standings);
     }
 
-    /** A hold that lingers is no business of its session any more. */
+    /** A released hold counts as gone for its session, even while its minimum hold time lasts. */
     private static boolean isGone(Reply reply) {
         return reply instanceof Reply.Unknown || reply instanceof Reply.Released;
     }

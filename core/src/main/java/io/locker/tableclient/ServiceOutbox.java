@@ -20,17 +20,17 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a client has to say to a service, and what of it has been said on the present connection and not been answered.
- * When the connection ends, all that is to be said again.
+ * The calls that wait to be sent to a service, and those that are unanswered on the current connection. When the
+ * connection ends, the unanswered calls are queued again.
  */
 final class ServiceOutbox {
-    /** So many requests may be on their way at one time, so that neither side has to keep more. */
-    private static final int MOST_OPEN = 4_096;
+    /** The maximum number of lock requests in flight, which bounds the memory on both sides. */
+    private static final int MAX_IN_FLIGHT = 4_096;
 
     private final PendingRequests requests;
     private final Deque<String> resumes = new ArrayDeque<>();
-    private final TreeMap<Long, Question> unsent = new TreeMap<>();
-    private final Map<Long, Question> questions = new LinkedHashMap<>();
+    private final TreeMap<Long, AwaitedRequest> unsent = new TreeMap<>();
+    private final Map<Long, AwaitedRequest> awaitedRequests = new LinkedHashMap<>();
     private final Set<PendingBreak> breaks = new LinkedHashSet<>();
     private final Deque<PendingBreak> breaksToSend = new ArrayDeque<>();
     private final Map<Long, SentCall> open = new LinkedHashMap<>();
@@ -40,32 +40,32 @@ final class ServiceOutbox {
     /** What a call is about. */
     interface CallSubject {}
 
-    /** A session is to be told here what happens. */
+    /** A call that asks the service to send a session's events on this connection. */
     record SessionResumption(String session) implements CallSubject {}
 
-    /** A question, until it is answered or nobody waits any more. */
-    static final class Question implements CallSubject {
+    /** A session request, inspection or listing whose caller waits for the response. */
+    static final class AwaitedRequest implements CallSubject {
         final long ticket;
         private final LongFunction<ServiceCall> call;
-        /** It has been sent, and may have been carried out. */
+        /** Whether the request has been sent, and so may have been executed. */
         boolean maybeDone;
 
         boolean isHeartbeat;
-        /** The session that it opens. */
+        /** The session that the request opens, if any. */
         @Nullable
         NewSession opens;
 
-        private Question(long ticket, LongFunction<ServiceCall> call) {
+        private AwaitedRequest(long ticket, LongFunction<ServiceCall> call) {
             this.ticket = ticket;
             this.call = call;
         }
     }
 
-    /** An operation to break a lock: first it is looked at, then those are hit that were seen. */
+    /** A break of a lock. Without a token, the client first inspects the lock, and then breaks the hold that it saw. */
     static final class PendingBreak implements CallSubject {
         final LockName name;
         final LockOperation.BreakHolds operation;
-        /** The token of a hold that was seen; 0 before one was. */
+        /** The token of the hold to break; 0 until it is known. */
         long token;
 
         private PendingBreak(LockName name, LockOperation.BreakHolds operation) {
@@ -75,22 +75,22 @@ final class ServiceOutbox {
         }
     }
 
-    /** A request of a claim. */
+    /** A call that carries a lock request, such as an acquire or a release. */
     record ClaimRequest(PendingRequest pending) implements CallSubject {}
 
-    /** What was sent when. */
-    private record SentCall(CallSubject matter, long at) {}
+    /** An unanswered call, and the time at which it was sent. */
+    private record SentCall(CallSubject subject, long at) {}
 
     ServiceOutbox(PendingRequests requests) {
         this.requests = requests;
     }
 
-    Question ask(LongFunction<ServiceCall> call) {
+    AwaitedRequest ask(LongFunction<ServiceCall> call) {
         tickets++;
-        Question question = new Question(tickets, call);
-        questions.put(tickets, question);
-        unsent.put(tickets, question);
-        return question;
+        AwaitedRequest awaited = new AwaitedRequest(tickets, call);
+        awaitedRequests.put(tickets, awaited);
+        unsent.put(tickets, awaited);
+        return awaited;
     }
 
     void breakHolds(LockName name, LockOperation.BreakHolds operation) {
@@ -99,17 +99,17 @@ final class ServiceOutbox {
         breaksToSend.add(breaking);
     }
 
-    /** Takes a question away, which nobody waits for any more or which is answered; null if it was taken before. */
+    /** Removes and returns a request that was answered or abandoned; null if it was already removed. */
     @Nullable
-    Question take(long ticket) {
+    AwaitedRequest take(long ticket) {
         unsent.remove(ticket);
-        return questions.remove(ticket);
+        return awaitedRequests.remove(ticket);
     }
 
-    /** Takes away all questions that are not answered. */
-    List<Question> takeQuestions() {
-        List<Question> left = List.copyOf(questions.values());
-        questions.clear();
+    /** Removes and returns all unanswered requests whose callers wait. */
+    List<AwaitedRequest> takeAwaitedRequests() {
+        List<AwaitedRequest> left = List.copyOf(awaitedRequests.values());
+        awaitedRequests.clear();
         unsent.clear();
         return left;
     }
@@ -118,7 +118,7 @@ final class ServiceOutbox {
         return !breaks.contains(breaking);
     }
 
-    /** A lock is broken, or will not be. */
+    /** Removes a break that has succeeded or failed. */
     void done(PendingBreak breaking) {
         breaks.remove(breaking);
         breaksToSend.remove(breaking);
@@ -131,24 +131,24 @@ final class ServiceOutbox {
         return left;
     }
 
-    /** Says again what was not carried out. */
-    void again(CallSubject matter) {
-        if (matter instanceof SessionResumption resuming) {
+    /** Queues a call again, unless it has been completed or abandoned. */
+    void again(CallSubject subject) {
+        if (subject instanceof SessionResumption resuming) {
             resumes.add(resuming.session());
-        } else if (matter instanceof Question question) {
-            if (questions.containsKey(question.ticket)) {
-                unsent.put(question.ticket, question);
+        } else if (subject instanceof AwaitedRequest awaited) {
+            if (awaitedRequests.containsKey(awaited.ticket)) {
+                unsent.put(awaited.ticket, awaited);
             }
-        } else if (matter instanceof PendingBreak breaking) {
+        } else if (subject instanceof PendingBreak breaking) {
             if (!isDone(breaking)) {
                 breaksToSend.add(breaking);
             }
-        } else if (matter instanceof ClaimRequest requesting) {
+        } else if (subject instanceof ClaimRequest requesting) {
             requests.again(requesting.pending());
         }
     }
 
-    /** Sessions that are told on a new connection, before anything else is said there. */
+    /** Queues the resumption of these sessions, ahead of all other calls on a new connection. */
     void resume(Iterable<String> sessions) {
         sessions.forEach(resumes::add);
     }
@@ -157,14 +157,14 @@ final class ServiceOutbox {
         resumes.remove(session);
     }
 
-    /** The connection is over: what was not answered is to be said again. */
+    /** Handles the end of the connection by queueing its unanswered calls again. */
     void connectionEnded() {
         List<SentCall> lost = new ArrayList<>(open.values());
         open.clear();
         resumes.clear();
         lost.stream()
-                .map(SentCall::matter)
-                .filter(matter -> !(matter instanceof SessionResumption))
+                .map(SentCall::subject)
+                .filter(subject -> !(subject instanceof SessionResumption))
                 .forEach(this::again);
     }
 
@@ -172,31 +172,31 @@ final class ServiceOutbox {
         return !resumes.isEmpty()
                 || !unsent.isEmpty()
                 || !breaksToSend.isEmpty()
-                || (requests.hasUnsent() && open.size() < MOST_OPEN);
+                || (requests.hasUnsent() && open.size() < MAX_IN_FLIGHT);
     }
 
     boolean hasHeartbeat() {
-        return !unsent.isEmpty() && unsent.values().stream().anyMatch(question -> question.isHeartbeat);
+        return !unsent.isEmpty() && unsent.values().stream().anyMatch(awaited -> awaited.isHeartbeat);
     }
 
-    /** Whether a session may still have grants of which this connection has not told. */
+    /** Returns whether a session has yet to be resumed, and so may have grants that the client does not know. */
     boolean isResuming() {
         return !resumes.isEmpty()
-                || open.values().stream().anyMatch(call -> call.matter() instanceof SessionResumption);
+                || open.values().stream().anyMatch(call -> call.subject() instanceof SessionResumption);
     }
 
     boolean hasAny() {
-        return !questions.isEmpty() || !breaks.isEmpty() || requests.hasUnsent() || !open.isEmpty();
+        return !awaitedRequests.isEmpty() || !breaks.isEmpty() || requests.hasUnsent() || !open.isEmpty();
     }
 
-    /** When the oldest call was sent that is not answered. */
+    /** Returns when the oldest unanswered call was sent; null if there is none. */
     @Nullable
     Long oldest() {
         Iterator<SentCall> each = open.values().iterator();
         return each.hasNext() ? each.next().at() : null;
     }
 
-    /** Takes what is to be said now. */
+    /** Returns the calls to send now, and records them as sent. */
     List<ServiceCall> next(long now) {
         List<ServiceCall> said = new ArrayList<>();
         while (!resumes.isEmpty()) {
@@ -204,19 +204,19 @@ final class ServiceOutbox {
             said.add(new ServiceCall.ResumeSession(id(new SessionResumption(session), now), session));
         }
         while (!unsent.isEmpty()) {
-            Question question = unsent.pollFirstEntry().getValue();
-            question.maybeDone = true;
-            said.add(question.call.apply(id(question, now)));
+            AwaitedRequest awaited = unsent.pollFirstEntry().getValue();
+            awaited.maybeDone = true;
+            said.add(awaited.call.apply(id(awaited, now)));
         }
         while (!breaksToSend.isEmpty()) {
             said.add(call(breaksToSend.remove(), now));
         }
-        PendingRequest next = open.size() < MOST_OPEN ? requests.take() : null;
+        PendingRequest next = open.size() < MAX_IN_FLIGHT ? requests.take() : null;
         while (next != null) {
             Command command = requests.command(next);
             boolean mayDefer = command instanceof Command.Release && !next.accepted;
             said.add(new ServiceCall.ExecuteCommand(id(new ClaimRequest(next), now), command, mayDefer));
-            next = open.size() < MOST_OPEN ? requests.take() : null;
+            next = open.size() < MAX_IN_FLIGHT ? requests.take() : null;
         }
         return said;
     }
@@ -231,23 +231,23 @@ final class ServiceOutbox {
                                 breaking.name, breaking.operation.by(), breaking.operation.reason(), breaking.token));
     }
 
-    private long id(CallSubject matter, long now) {
+    private long id(CallSubject subject, long now) {
         calls++;
-        open.put(calls, new SentCall(matter, now));
+        open.put(calls, new SentCall(subject, now));
         return calls;
     }
 
-    /** Returns the request that a call carries which is not answered yet; null if there is none. */
+    /** Returns the lock request of an unanswered call; null if there is none. */
     @Nullable
     PendingRequest unanswered(long id) {
         SentCall sent = open.get(id);
-        return sent != null && sent.matter() instanceof ClaimRequest request ? request.pending() : null;
+        return sent != null && sent.subject() instanceof ClaimRequest request ? request.pending() : null;
     }
 
-    /** Returns what an answer is about; null if it was not asked on this connection. */
+    /** Removes an answered call and returns its subject; null if it was not sent on this connection. */
     @Nullable
     CallSubject answered(long id) {
         SentCall sent = open.remove(id);
-        return sent == null ? null : sent.matter();
+        return sent == null ? null : sent.subject();
     }
 }

@@ -10,11 +10,11 @@ import io.locker.statemachine.LockView;
 import io.locker.statemachine.RefusalMessages;
 import io.locker.statemachine.Reply;
 
-/** What is said to a table on behalf of a session, and what its replies mean to those who asked. */
+/** Converts session requests into a table's commands, and the table's replies into responses. */
 final class SessionCommandTranslator {
     private SessionCommandTranslator() {}
 
-    /** What a session asks, as the table knows it. */
+    /** Returns the command for a request to open, renew or close a session. */
     static Command command(BackendRequest request) {
         if (request instanceof BackendRequest.OpenSession open) {
             long lease = open.session().timeToLive().toNanos() / 1_000;
@@ -25,7 +25,7 @@ final class SessionCommandTranslator {
                 : new Command.CloseSession(((BackendRequest.CloseSession) request).session());
     }
 
-    /** What the table said to a question of a session. */
+    /** Converts the table's reply to a session request into a response. */
     static BackendResponse seen(Reply reply, boolean closes) {
         if (reply instanceof Reply.Refused refused) {
             return new BackendResponse.Failed(new LimitReachedException(RefusalMessages.of(refused)));
@@ -33,7 +33,10 @@ final class SessionCommandTranslator {
         return new BackendResponse.Alive(reply instanceof Reply.Done && !closes);
     }
 
-    /** The token of whoever holds a lock or keeps others out; 0 if nobody does. */
+    /**
+     * Returns the token of the first holder, or else of a released hold within its minimum hold time; 0 if there is
+     * none.
+     */
     static long token(LockView lock) {
         if (!lock.grants().isEmpty()) {
             return lock.grants().get(0).token();
@@ -45,8 +48,8 @@ final class SessionCommandTranslator {
     }
 
     /**
-     * A service of an earlier version does not say which number a claim drew that it granted at once. If that is the
-     * first answer, no later claim has drawn one.
+     * Adds the ticket number to an immediate grant, which older servers omit. In the response to a request's first
+     * transmission, the lock's latest number is that of this claim.
      */
     static Reply numbered(CommandExecuted replied) {
         LockDetails lock = replied.lock();

@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /** A claim of this process in a lock table. */
 final class TableClaim extends ProcessWideClaim {
-    /** The request that brings it there, until it is answered. */
+    /** The claim's acquire request; null once it has been answered. */
     @Nullable
     PendingRequest acquire;
-    /** That request was carried out, and its answer came after the withdrawal was asked for. */
+    /** Whether the acquire took effect, and its reply arrived after the withdrawal was requested. */
     boolean cameWhileLeaving;
-    /** A change of mode was given up that may have been made. */
+    /** Whether an abandoned upgrade or downgrade may have taken effect. */
     boolean mayBeConverted;
 
     /** The revision that the next grant or upgrade of this claim must exceed. */
     long floor;
-    /** What a service said last about its lock, which was then. */
+    /** The details of the lock that a service reported last. */
     private @Nullable LockDetails told;
 
     private long toldAt;
@@ -32,14 +32,14 @@ final class TableClaim extends ProcessWideClaim {
         super(name, first, waitMode);
     }
 
-    /** The locks that it is for. */
+    /** Returns the names of all locks that the claim requests. */
     List<LockName> names() {
         List<LockName> names = new ArrayList<>(List.of(name()));
         names.addAll(asked().together());
         return names;
     }
 
-    /** A service says what there is to know about its lock. */
+    /** Records the details of the lock that a service has reported, if any. */
     void told(@Nullable LockDetails surroundings, long now) {
         if (surroundings != null) {
             told = surroundings;
@@ -47,7 +47,7 @@ final class TableClaim extends ProcessWideClaim {
         }
     }
 
-    /** A value was attached by its owner. */
+    /** Updates the recorded details with a value that the claim's owner has attached. */
     void attached(LockOperation.Attach attach, long now) {
         LockDetails last = told;
         if (last != null) {
@@ -58,7 +58,7 @@ final class TableClaim extends ProcessWideClaim {
         }
     }
 
-    /** What a service said last about its lock, with the time that must have come there since. */
+    /** Returns the last reported details, with the service's time advanced by the time since that report. */
     LockDetails surroundings(long now) {
         LockDetails last = told;
         return last == null

@@ -29,28 +29,28 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The claims of this process on all locks of a table: what is sent for them, in requests with numbers, and how they
- * stand there. What the table has answered is so; how they stand is compared only where the table may be another one.
+ * Sends numbered requests for this process's claims on all locks of a table, and tracks their status. The table's
+ * replies are authoritative. The claims are compared with the table only after the client has joined or reconnected.
  */
 final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     private final PendingRequests requests;
     private final TokenFloor tokens = new TokenFloor();
-    private ClaimStatusSource ground;
+    private ClaimStatusSource statusSource;
 
     TableClaims(ParticipantSettings settings, PendingRequests requests, List<ClaimUpdate> updates) {
         super(settings.limits().lock().waiting(), settings.pace().handOvers(), updates);
         this.requests = requests;
-        ground = new ClaimStatusSource.TableClaimStatus(new LockTable(0, settings.limits()));
+        statusSource = new ClaimStatusSource.TableClaimStatus(new LockTable(0, settings.limits()));
     }
 
-    // How to ask the table.
+    // Requests to the table.
 
     @Override
     public TableClaim newClaim(LockName name, Claim first, LockOperation.WaitMode waitMode) {
         return new TableClaim(name, first, waitMode);
     }
 
-    /** Who says who he is waits by himself, so that the table can see whether he waits for himself. */
+    /** A claim with an actor is not shared within the process, so that the table can detect its deadlocks. */
     @Override
     public boolean standsAlone(Claim claim) {
         return super.standsAlone(claim) || !claim.origin().actor().isEmpty();
@@ -97,7 +97,9 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         requests.withdraw(owner, claim.id());
     }
 
-    /** What may have been taken is asked again until it is answered: only then can no late copy undo the withdrawal. */
+    /**
+     * Drops an unsent acquire. A sent one is repeated until it is answered, so that no late copy undoes the withdrawal.
+     */
     @Override
     public boolean takeBack(TableClaim claim) {
         PendingRequest acquire = claim.acquire;
@@ -134,10 +136,10 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
     }
 
-    /** What has ended may stand in the queue again, or be noted. */
+    /** Withdraws an ended claim, because the table may have queued it again or may keep a note for it. */
     @Override
     public void clear(TableClaim claim) {
-        if (ground.mayStand(claim)) {
+        if (statusSource.mayStand(claim)) {
             requests.withdraw(claim.id(), claim.id());
         }
     }
@@ -149,21 +151,21 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
                 .forEach(pending -> taken.accept(pending.operation, pending.at));
     }
 
-    // What is known of the table.
+    // The status of claims.
 
     @Override
     public boolean mayBeKept(TableClaim claim) {
-        return ground.mayBeKept(claim);
+        return statusSource.mayBeKept(claim);
     }
 
     @Override
     public int inFrontOf(TableClaim claim) {
-        return ground.position(claim);
+        return statusSource.position(claim);
     }
 
     @Override
     public LockDetails surroundings(TableClaim claim, long now) {
-        return ground.surroundings(claim, now);
+        return statusSource.surroundings(claim, now);
     }
 
     @Override
@@ -171,7 +173,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         return surroundings(claim, now).waiting() > 0;
     }
 
-    /** Takes what the table answered to a request. */
+    /** Handles the table's reply to a request. */
     void finish(PendingRequest pending, Reply reply, long now) {
         TableClaim claim = at(pending.at);
         LockOperation operation = pending.operation;
@@ -228,7 +230,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
     }
 
-    /** Takes what happened to a claim of this process. */
+    /** Handles an event for a claim of this process. */
     void onEvent(Event.ClaimEvent event, long now) {
         TableClaim claim = at(event.claim());
         if (claim == null) {
@@ -252,7 +254,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
     }
 
-    /** A request that failed at first and was sent again may bring a claim that was withdrawn in between. */
+    /** Withdraws a claim that a resent acquire has added after its owner withdrew it. */
     private void withdrawLatecomer(ClaimId id, Reply reply) {
         if (bringsClaim(reply)) {
             requests.withdraw(id, id);
@@ -263,7 +265,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         return reply instanceof Reply.Granted || reply instanceof Reply.Queued || reply instanceof Reply.Settled;
     }
 
-    /** A late copy of a request may bring back a claim in a log that has lost how it ended. */
+    /** Withdraws a claim that a late copy of its acquire has revived, after the log lost the entry that ended it. */
     private void withdrawOrphan(Event.ClaimEvent event) {
         ClaimId id = event.claim();
         boolean leavesSomething = event instanceof Event.Granted || event instanceof Event.Settled;
@@ -272,22 +274,22 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
     }
 
-    /** Looks at another ground from now on, where things may have gone another way with the claims of some sessions. */
+    /** Switches to another source of status, and reconciles the claims of the given sessions with it. */
     void switchSource(ClaimStatusSource next, Set<String> sessions, long now) {
-        ground = next;
+        statusSource = next;
         for (TableClaim claim : all()) {
             if (sessions.contains(claim.id().session())) {
                 if (claim.phase() == Phase.WAITING) {
-                    standsUnlessFallen(claim, ground.standing(claim), now);
+                    standsUnlessFallen(claim, statusSource.standing(claim), now);
                 } else if (claim.phase() == Phase.HELD) {
-                    compareHeld(claim, ground.standing(claim), now);
+                    compareHeld(claim, statusSource.standing(claim), now);
                 }
             }
         }
         withdrawOrphans(sessions);
     }
 
-    /** A table that has lost entries may have granted the claim once more. */
+    /** Compares a hold with the table, which may have granted the claim again after a loss of entries. */
     private void compareHeld(TableClaim claim, Reply standing, long now) {
         boolean isAnother = false;
         if (standing instanceof Reply.Granted granted) {
@@ -295,7 +297,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
                 return;
             }
             converted(claim, granted.grant());
-            if (claim.mayBeConverted && !ground.mayForget()) {
+            if (claim.mayBeConverted && !statusSource.mayForget()) {
                 claim.convert(granted.grant());
             }
             long revision = granted.grant().token() / FencingToken.STEP;
@@ -304,16 +306,16 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         standsHeld(claim, isAnother ? Reply.UNKNOWN : standing, now);
     }
 
-    /** Claims of own sessions that nobody here knows were ended in entries that the log has lost. */
+    /** Withdraws unknown claims of these sessions, which return if the backend loses a release or withdrawal. */
     private void withdrawOrphans(Set<String> sessions) {
-        for (ClaimId id : ground.claimsOf(sessions)) {
+        for (ClaimId id : statusSource.claimsOf(sessions)) {
             if (at(id) == null) {
                 requests.withdraw(id, id);
             }
         }
     }
 
-    /** A service shows the lock of a claim, with the first of those who wait. */
+    /** Updates a claim's position from an inspection, which may show only the front of the queue. */
     void sees(ClaimId owner, LockInspected looked) {
         TableClaim claim = of(owner);
         if (claim != null) {
@@ -340,7 +342,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         if (standing instanceof Reply.Granted granted) {
             long revision = granted.grant().token() / FencingToken.STEP;
             if (revision <= claim.floor) {
-                boolean lasting = !ground.mayForget() && claim.phase() == Phase.WANTED;
+                boolean lasting = !statusSource.mayForget() && claim.phase() == Phase.WANTED;
                 giveUp(claim, tokens.reject(claim.name(), revision, lasting));
                 return;
             }
@@ -362,7 +364,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         return fallen;
     }
 
-    // What goes wrong.
+    // Failures.
 
     /** Ends a request that the backend will never accept. An acquire is withdrawn, but not sent again. */
     void refuse(PendingRequest pending, LockException why) {
@@ -372,12 +374,12 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
     }
 
-    /** The place failed too often in a row: ends what has no place in the queue and holds nothing. */
+    /** Fails the pending requests after repeated failures of the backend. Queued claims and holds stay. */
     void giveUp(LockException why) {
         requests.all().forEach(pending -> giveUp(pending, why));
     }
 
-    /** Ends a request that was not carried out too often; what takes something back is never given up. */
+    /** Gives up a request that has failed too often. Releases and withdrawals are never given up. */
     void giveUp(PendingRequest pending, LockException why) {
         TableClaim claim = at(pending.at);
         LockOperation operation = pending.operation;
@@ -398,14 +400,14 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
     }
 
-    /** What failed at last says nothing of what was sent before. */
+    /** Returns the failure to report: the outcome is unknown if an earlier attempt may have been executed. */
     static LockException told(boolean maybeDone, LockException why) {
         return maybeDone && why.effect() == LockException.Effect.NOTHING_CHANGED
                 ? new OutcomeUnknownException("The backend failed, but may already have executed the request.", why)
                 : why;
     }
 
-    /** This participant takes no part any more: nothing that it holds can be relied on. */
+    /** Reports all holds as lost and ends all claims, because the participant has stopped. */
     void stop(String why) {
         OutcomeUnknownException failure = new OutcomeUnknownException(why, null);
         Set<String> sessions = new TreeSet<>(requests.sessions());
