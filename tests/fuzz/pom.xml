@@ -129,6 +129,7 @@
       <id>fuzz</id>
       <properties>
         <test.jvm.compiler />
+        <test.excludedGroups>slow</test.excludedGroups>
         <test.hangSeconds>0</test.hangSeconds>
       </properties>
       <build>

@@ -8,9 +8,11 @@ import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
 import io.locker.testkit.server.TestServers;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code locker doctor} finds on a real ZooKeeper. */
+@Tag("ci")
 final class ZooKeeperExaminerTest {
     private static Examination examine(String address, Duration ahead) {
         return Examination.of(new ZooKeeperBackendProvider(), address, ahead);

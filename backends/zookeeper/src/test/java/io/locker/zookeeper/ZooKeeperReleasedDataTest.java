@@ -14,10 +14,12 @@ import java.util.UUID;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Loads the znodes that each release wrote into a server, and reads them. */
+@Tag("ci")
 class ZooKeeperReleasedDataTest {
 
     @ParameterizedTest

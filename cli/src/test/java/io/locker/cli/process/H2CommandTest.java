@@ -13,9 +13,11 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The command on a {@code jdbc:} address, with the driver that it includes. */
+@Tag("ci")
 final class H2CommandTest extends VersionedStoreCommandTest {
     private final int port = TestServers.shared(new H2LaunchConfig()).port();
 

@@ -30,9 +30,11 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a connection over a real network to a scripted server. */
+@Tag("ci")
 final class RemoteConnectionTest {
     private final ScriptedServer core = new ScriptedServer();
     private final GrpcEndpoint endpoint = core.serve();

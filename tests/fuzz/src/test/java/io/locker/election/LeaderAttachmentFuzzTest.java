@@ -7,9 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What anybody may have attached to the lock of an election. */
+@Tag("ci")
 class LeaderAttachmentFuzzTest {
     static Stream<byte[]> notes() {
         return Stream.of(

@@ -19,9 +19,11 @@ import io.locker.spi.StoreSessions.WakeListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Addresses of etcd, and what it answers. */
+@Tag("ci")
 class EtcdFuzzTest {
     static Stream<byte[]> texts() {
         return Stream.of(

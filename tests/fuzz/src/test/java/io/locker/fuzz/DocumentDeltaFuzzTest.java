@@ -7,9 +7,11 @@ import io.locker.spi.LockRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a store answers in place of a document that the client knows. */
+@Tag("ci")
 class DocumentDeltaFuzzTest {
     private static final LockName NAME = new LockName("lock");
 

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Durations, which also arrive in HTTP requests. */
+@Tag("ci")
 class DurationFuzzTest {
     static Stream<byte[]> durations() {
         return Stream.of("10", "1m30s", "1.5h", "500 ms", "PT10S", "9223372036854775807d")

@@ -16,9 +16,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The value of a lock or a session in a versioned store. */
+@Tag("ci")
 class VersionedValueFuzzTest {
     private static final LockName NAME = new LockName("a");
     private static final String KEY = "lc4";

@@ -4,9 +4,11 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.locker.internal.WakeUpMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The record in a wake-up. */
+@Tag("ci")
 class WakeUpMessageFuzzTest {
 
     static Stream<byte[]> records() {

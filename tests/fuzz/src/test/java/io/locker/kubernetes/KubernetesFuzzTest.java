@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Addresses, kubeconfigs and the API server's responses. Nothing connects, and no file that they name is read. */
+@Tag("ci")
 class KubernetesFuzzTest {
     private static Stream<byte[]> bytes(String... texts) {
         return Stream.of(texts).map(text -> text.getBytes(UTF_8));

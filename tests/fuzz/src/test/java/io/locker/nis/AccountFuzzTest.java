@@ -9,9 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The lines of {@code passwd.byname}, with the locks and sessions in them. */
+@Tag("ci")
 class AccountFuzzTest {
     static Stream<byte[]> lines() {
         return Stream.of("9", "9;a~3ab,7,locker 1~0a,8.0,x~3by", "2;a,1000000,1;b,1000000,2")

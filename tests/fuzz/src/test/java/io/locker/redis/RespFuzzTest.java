@@ -12,9 +12,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The bytes that a Redis server sends. */
+@Tag("ci")
 class RespFuzzTest {
 
     static Stream<byte[]> streams() {

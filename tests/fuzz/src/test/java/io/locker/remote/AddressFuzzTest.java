@@ -8,9 +8,11 @@ import io.locker.spi.HostPort;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Addresses of the server, as users write them and as nodes name each other. */
+@Tag("ci")
 class AddressFuzzTest {
     static Stream<byte[]> addresses() {
         return Stream.of(

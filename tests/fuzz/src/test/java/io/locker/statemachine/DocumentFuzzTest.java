@@ -6,10 +6,12 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The document of a lock in a store, and the requests in its inbox. */
+@Tag("ci")
 class DocumentFuzzTest {
     static Stream<byte[]> documents() {
         return Stream.of(

@@ -3,8 +3,10 @@ package io.locker.wire;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.code_intelligence.jazzer.mutation.annotation.NotNull;
 import io.locker.wire.proto.Proto;
+import org.junit.jupiter.api.Tag;
 
 /** A server reads any call that a client can put into a message. */
+@Tag("ci")
 class CallFuzzTest {
     @FuzzTest
     void comesThroughOrIsRefused(@NotNull Proto.Call call) {

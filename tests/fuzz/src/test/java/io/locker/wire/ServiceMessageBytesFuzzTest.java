@@ -6,10 +6,12 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.locker.wire.proto.Proto;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A client reads any bytes that arrive as a frame. */
+@Tag("ci")
 class ServiceMessageBytesFuzzTest {
     static Stream<byte[]> frames() {
         return WireSeeds.words().map(Proto.Words::toByteArray);

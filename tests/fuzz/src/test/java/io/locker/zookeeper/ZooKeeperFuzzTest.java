@@ -14,9 +14,11 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Addresses of ZooKeeper, and the names and data of znodes. */
+@Tag("ci")
 class ZooKeeperFuzzTest {
     private static final String RANDOM = "01234567-89ab-cdef-0123-456789abcdef";
 

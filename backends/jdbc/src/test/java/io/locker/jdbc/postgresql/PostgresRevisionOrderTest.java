@@ -24,12 +24,14 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the revisions of one lock increase in the order in which its writes become visible, whether a write
  * inserts, updates or re-creates the row.
  */
+@Tag("ci")
 final class PostgresRevisionOrderTest {
     private static final LockName NAME = new LockName("revisionorder/42");
     private static final int CLIENTS = 4;

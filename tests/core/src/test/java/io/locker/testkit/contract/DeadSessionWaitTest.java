@@ -12,6 +12,7 @@ import io.locker.api.Ticket;
 import io.locker.memory.MemoryLog;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
+import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.PauseFreeTime;
 import io.locker.testkit.contract.LockSubject.Client;
 import io.locker.testkit.versioned.MemoryVersionedServer;
@@ -71,6 +72,7 @@ final class DeadSessionWaitTest {
 
     @ParameterizedTest
     @MethodSource("backends")
+    @DetectsKnownFault("C10")
     void aNewClientPassesADeadHolderAndADeadWaiter(LockSubject backend) throws Exception {
         Client holder = client(backend, SHORT_LEASE);
         Client waiter = client(backend, SHORT_LEASE);

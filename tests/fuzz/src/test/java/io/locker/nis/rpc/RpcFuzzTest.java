@@ -10,9 +10,11 @@ import java.net.ProtocolException;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Calls to the map server and replies to its client, as they come in a stream. */
+@Tag("ci")
 class RpcFuzzTest {
     private static final Locker LOCKER = Locker.open("memory:rpc-fuzz");
     private static final RpcServer.Service MAP =

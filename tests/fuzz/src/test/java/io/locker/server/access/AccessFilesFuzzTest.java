@@ -5,9 +5,11 @@ import io.locker.fuzz.RefusalChecks;
 import io.locker.internal.UserFile;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The files of rules and of tokens. */
+@Tag("ci")
 class AccessFilesFuzzTest {
     static Stream<byte[]> files() {
         String rules = """

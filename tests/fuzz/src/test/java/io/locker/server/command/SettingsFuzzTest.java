@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The file of settings of a node. */
+@Tag("ci")
 class SettingsFuzzTest {
     private static final Path FILE = temporary();
 

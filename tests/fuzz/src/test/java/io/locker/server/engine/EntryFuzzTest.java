@@ -13,10 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Entries of the server's log, and the table that they make. */
+@Tag("ci")
 class EntryFuzzTest {
     static Stream<byte[]> entries() {
         String head = "locker-entry 1 1700000000000000\nlocker-log 1 10.0.0.1:7422 812\n";

@@ -9,9 +9,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Snapshots of the server: what is read is written as it was, so no byte of it can be another. */
+@Tag("ci")
 class ReplicatedLockTableFuzzTest {
     static Stream<byte[]> snapshots() {
         ReplicatedLockTable one = new ReplicatedLockTable();

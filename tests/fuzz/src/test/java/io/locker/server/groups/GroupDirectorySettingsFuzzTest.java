@@ -5,9 +5,11 @@ import io.locker.fuzz.RefusalChecks;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Addresses of directories, and the lines of {@code group.byname}. No directory is asked. */
+@Tag("ci")
 class GroupDirectorySettingsFuzzTest {
     static Stream<byte[]> texts() {
         return Stream.of(

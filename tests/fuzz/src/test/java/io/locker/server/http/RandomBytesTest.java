@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever arrives is a request that makes sense, or is refused in words; it is never a fault. */
+@Tag("ci")
 class RandomBytesTest {
     private static final int ROUNDS = 20_000;
 

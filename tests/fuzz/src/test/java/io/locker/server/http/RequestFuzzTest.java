@@ -5,10 +5,12 @@ import com.code_intelligence.jazzer.mutation.annotation.NotNull;
 import io.locker.server.http.request.ApiRequestParser.Arrived;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Paths, queries and bodies, without the frame around them, which most random bytes would break. */
+@Tag("ci")
 class RequestFuzzTest {
     static Stream<Arguments> requests() {
         return HttpSeeds.ALL.stream().map(seed -> {
