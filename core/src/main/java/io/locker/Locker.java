@@ -1,6 +1,7 @@
 package io.locker;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock;
 import io.locker.api.DistributedSemaphore;
 import io.locker.api.Election;
@@ -204,6 +205,17 @@ public final class Locker implements AutoCloseable {
         return client.all(Arrays.stream(Objects.requireNonNull(names, "names"))
                 .map(Locker::named)
                 .toList());
+    }
+
+    /**
+     * Returns a job, which runs in only one of the processes that start it, and records its runs. No I/O.
+     *
+     * @param name the name of the job, and of the lock under which it runs
+     * @return the job
+     * @throws IllegalArgumentException if the name is not a valid {@link LockName}
+     */
+    public DistributedJob job(String name) {
+        return client.job(named(name));
     }
 
     /**

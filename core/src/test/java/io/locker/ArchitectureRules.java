@@ -47,6 +47,7 @@ final class ArchitectureRules {
         rooms.put("views", List.of("api", "spi", "internal"));
         rooms.put("election", List.of("api", "spi", "internal", "views"));
         rooms.put("sharding", List.of("api", "spi", "internal"));
+        rooms.put("jobs", List.of("api", "spi", "internal"));
         rooms.put("merging", List.of("api", "spi", "internal"));
         rooms.put(
                 "driver",
@@ -66,6 +67,7 @@ final class ArchitectureRules {
                         "views",
                         "election",
                         "sharding",
+                        "jobs",
                         "merging"));
         return rooms;
     }

@@ -1,5 +1,7 @@
 package io.locker.client;
 
+import io.locker.api.AcquireOptions;
+import io.locker.api.DistributedJob;
 import io.locker.api.DistributedLock;
 import io.locker.api.DistributedSemaphore;
 import io.locker.api.Election;
@@ -27,6 +29,7 @@ import io.locker.hold.HoldContext;
 import io.locker.hold.LocalDeadlockDetector;
 import io.locker.hold.LockFailureTranslator;
 import io.locker.hold.UnicodeValidation;
+import io.locker.jobs.LockJob;
 import io.locker.merging.MergePointRegistry;
 import io.locker.service.ServiceConnector;
 import io.locker.sharding.LockShardGroup;
@@ -123,7 +126,6 @@ public final class LockClient implements AutoCloseable {
         ClaimWaits.register(sessions);
     }
 
-    /** For tests. */
     ClientContext context() {
         return context;
     }
@@ -211,6 +213,12 @@ public final class LockClient implements AutoCloseable {
     private Duration observerInterval() {
         Duration usual = capabilities().lookAgain();
         return quietPollInterval.compareTo(usual) > 0 ? quietPollInterval : usual;
+    }
+
+    /** Returns a job. No I/O. */
+    public DistributedJob job(LockName name) {
+        return new LockJob(
+                new ClientJobLocks(this, router.any().recoversFromOutages()), name, AcquireOptions.defaults());
     }
 
     /** Returns a shard group. No I/O. */

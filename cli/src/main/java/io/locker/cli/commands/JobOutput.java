@@ -1,15 +1,15 @@
 package io.locker.cli.commands;
 
 import io.locker.api.FencingToken;
+import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.HolderText;
 import io.locker.cli.support.SafeText;
-import io.locker.ui.jobs.JobHistory;
-import io.locker.ui.jobs.JobRun;
-import io.locker.ui.jobs.JobSchedule;
-import io.locker.ui.jobs.JobStart;
-import io.locker.ui.jobs.JobState;
+import io.locker.jobs.JobHistory;
+import io.locker.jobs.JobRun;
+import io.locker.jobs.JobSchedule;
+import io.locker.jobs.JobStart;
 import io.locker.ui.text.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
@@ -65,8 +65,8 @@ final class JobOutput {
             page.append(row(start.startedAt(), running(start), start.token()));
         }
         for (JobRun run : history.runs()) {
-            String exit = "exit code " + run.exitCode() + " after "
-                    + Durations.describe(run.timing().duration());
+            String exit =
+                    run.outcome() + " after " + Durations.describe(run.timing().duration());
             String end = switch (run.ending()) {
                 case EXITED -> exit;
                 case STOPPED -> "stopped, " + exit;
@@ -116,7 +116,7 @@ final class JobOutput {
     }
 
     private static JsonObject json(JobRun run) {
-        return new JsonObject()
+        JsonObject fields = new JsonObject()
                 .put("holder", run.holder())
                 .put("startedAt", run.timing().startedAt().toString())
                 .put("ageMillis", run.timing().age().toMillis())
@@ -124,5 +124,6 @@ final class JobOutput {
                 .put("ending", run.ending().label())
                 .put("exitCode", run.exitCode())
                 .put("token", run.token().toString());
+        return run.exception().map(name -> fields.put("exception", name)).orElse(fields);
     }
 }

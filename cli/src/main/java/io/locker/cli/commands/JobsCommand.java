@@ -1,15 +1,20 @@
 package io.locker.cli.commands;
 
 import io.locker.Locker;
+import io.locker.api.Liveness;
 import io.locker.api.LockName;
-import io.locker.cli.jobs.JobHistoryStore;
+import io.locker.api.NotPermittedException;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Terminal;
-import io.locker.ui.jobs.JobHistory;
+import io.locker.jobs.JobHistory;
+import io.locker.jobs.JobReader;
+import io.locker.jobs.LockJob;
+import io.locker.spi.Capability;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -22,7 +27,7 @@ import picocli.CommandLine.Parameters;
 /** {@code locker jobs}: lists the recorded runs of jobs, and checks for monitoring that they have succeeded. */
 @Command(
         name = "jobs",
-        description = "Shows the state and the runs of the jobs that locker run has recorded.",
+        description = "Shows the state and the runs of the jobs that locker run and Java programs have recorded.",
         sortOptions = false)
 final class JobsCommand implements Callable<Integer> {
     @Mixin
@@ -68,23 +73,45 @@ final class JobsCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private List<JobHistory> read(List<LockName> jobs) {
+    /** A check stays until it knows whether each running job is alive. */
+    private List<JobHistory> read(List<LockName> jobs) throws InterruptedException {
         if (where.reportMissingStore()) {
             return jobs.stream().map(job -> new JobHistory(job, List.of())).toList();
         }
         try (Locker locker = where.open()) {
-            JobHistoryStore store = new JobHistoryStore(locker);
-            if (!jobs.isEmpty()) {
-                return jobs.stream().map(store::read).toList();
+            List<JobHistory> histories = read(locker, jobs);
+            List<LockName> doubtful = histories.stream()
+                    .filter(job -> job.running().stream().anyMatch(start -> start.liveness() == Liveness.UNKNOWN))
+                    .map(JobHistory::job)
+                    .toList();
+            if (!check || doubtful.isEmpty()) {
+                return histories;
             }
-            List<LockName> candidates = new ArrayList<>();
-            LockNames.each(locker, "", name -> {
-                if (JobHistory.mayBeStoredIn(name)) {
-                    candidates.add(new LockName(name));
-                }
-            });
-            return store.readStoredIn(candidates);
+            try {
+                boolean unused = locker.expireDeadSessions(doubtful);
+            } catch (NotPermittedException refused) {
+                return histories; // A user may have the right to inspect a history, but not its job.
+            }
+            return read(locker, jobs);
         }
+    }
+
+    private static List<JobHistory> read(Locker locker, List<LockName> jobs) {
+        if (!jobs.isEmpty()) {
+            return jobs.stream()
+                    .map(job -> LockJob.of(locker.job(job.value())).history().read())
+                    .toList();
+        }
+        List<LockName> candidates = new ArrayList<>();
+        LockNames.each(locker, "", name -> {
+            if (JobHistory.mayBeStoredIn(name)) {
+                candidates.add(new LockName(name));
+            }
+        });
+        JobReader reader = new JobReader(locker::statusOf, locker.capabilities().has(Capability.STORE_TIME));
+        return reader.historiesIn(locker.inspectAll(candidates)).values().stream()
+                .sorted(Comparator.comparing(JobHistory::job))
+                .toList();
     }
 
     private void print(List<JobHistory> histories, boolean brief) {
@@ -128,7 +155,7 @@ final class JobsCommand implements Callable<Integer> {
         }
         try (Locker locker = where.open()) {
             for (LockName job : jobs) {
-                boolean existed = new JobHistoryStore(locker).delete(job);
+                boolean existed = locker.job(job.value()).forget();
                 Terminal.say((existed ? "The job's history was deleted." : "The job has no recorded runs.") + " name="
                         + job);
             }

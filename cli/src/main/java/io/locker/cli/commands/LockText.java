@@ -11,7 +11,7 @@ import io.locker.cli.support.Durations;
 import io.locker.cli.support.HolderText;
 import io.locker.cli.support.SafeText;
 import io.locker.election.LeaderAttachment;
-import io.locker.ui.jobs.JobHistory;
+import io.locker.jobs.JobRecordKind;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -22,9 +22,11 @@ final class LockText {
 
     private LockText() {}
 
-    /** Returns whether a listing omits the lock: it is unused, or it only stores the history of a job. */
+    /** Returns whether a listing omits the lock: it is unused, or it only stores a record of a job. */
     static boolean isIdle(LockInfo info) {
-        return info.isFree() && info.waiters().isEmpty() && (info.value().isEmpty() || JobHistory.isStoredIn(info));
+        return info.isFree()
+                && info.waiters().isEmpty()
+                && (info.value().isEmpty() || JobRecordKind.isAnyStoredIn(info));
     }
 
     /** Returns the lock as one line. */

@@ -2,6 +2,8 @@ package io.locker.cli.run;
 
 import io.locker.Locker;
 import io.locker.api.Hold;
+import io.locker.api.LockLostException;
+import io.locker.api.NotPermittedException;
 import io.locker.cli.run.RunEvent.Signalled;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
@@ -9,7 +11,9 @@ import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Terminal;
 import io.locker.cli.support.WaitAndRetryPolicy;
-import io.locker.ui.jobs.JobRun.Ending;
+import io.locker.jobs.JobRun.Ending;
+import io.locker.jobs.LockJob;
+import io.locker.jobs.OncePer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -79,7 +83,7 @@ public final class RunCommand {
         }
         LockOrSemaphore target = new LockOrSemaphore(locker, options);
         Duration period = options.claim().oncePer();
-        OncePer once = period == null ? null : new OncePer(period, requestedAt, locker.capabilities(), target);
+        OncePer once = period == null ? null : oncePer(locker, period);
         recorder.requireSupport();
         try (Hold hold = new LockAcquirer(target, options, events, retryDeadline).take(signals)) {
             if (once == null || !isDone(hold, once)) {
@@ -88,6 +92,29 @@ public final class RunCommand {
         }
         recorder.skipped();
         return ExitCode.OK;
+    }
+
+    private OncePer oncePer(Locker locker, Duration period) {
+        LockJob job = LockJob.of(locker.job(options.name().value()));
+        if (!job.isSupported()) {
+            throw new NotPermittedException("--once-per needs a backend that can store a value with a lock.", null);
+        }
+        return job.oncePer(period, requestedAt);
+    }
+
+    /** Returns the exit code, which reports a success unless the lock was lost first. */
+    private static int recordSuccess(OncePer once, Hold hold, long startedAt) {
+        try {
+            once.recordSuccess(hold, startedAt)
+                    .ifPresent(
+                            failure -> Terminal.say("Cannot record the command's success, so it may run again. reason="
+                                    + failure.getMessage()));
+            return ExitCode.OK;
+        } catch (LockLostException e) {
+            Terminal.say("The lock was lost before the success was recorded. "
+                    + e.loss().explain());
+            return ExitCode.LOCK_LOST;
+        }
     }
 
     private boolean isDone(Hold hold, OncePer once) {
@@ -122,7 +149,7 @@ public final class RunCommand {
         recorder.commandExited();
         OptionalInt stop = run.stopSignal();
         if (code == ExitCode.OK && stop.isEmpty() && once != null) {
-            code = once.recordSuccess(hold, startedAt);
+            code = recordSuccess(once, hold, startedAt);
         }
         Ending ending = stop.isPresent() || run.stoppedForLoss() ? Ending.STOPPED : Ending.EXITED;
         // Supervisors rely on the exit code of a command that stops cleanly, but a history's 0 means success.

@@ -2,7 +2,7 @@ package io.locker.cli.run;
 
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
-import io.locker.ui.jobs.JobSchedule;
+import io.locker.jobs.JobSchedule;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -13,8 +13,8 @@ import io.locker.cli.support.ArgumentRedactor;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.ExitCode;
+import io.locker.jobs.JobSchedule;
 import io.locker.spi.NearestName;
-import io.locker.ui.jobs.JobSchedule;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,9 +54,6 @@ final class RunParser {
     private static final Duration DEFAULT_LEASE = Duration.ofSeconds(45);
     private static final Duration DEFAULT_KILL_AFTER = Duration.ofSeconds(10);
     private static final Duration LEAST_LEASE = Duration.ofMillis(100);
-
-    /** No scheduler starts a job more often, so a shorter period only says that no run is to be skipped. */
-    private static final Duration SHORTEST_SCHEDULE = Duration.ofMillis(100);
 
     private static final int GREATEST_EXIT_CODE = 255;
 
@@ -259,7 +256,7 @@ final class RunParser {
         Duration period = positive("--once-per", Duration.ZERO);
         Duration overdueAfter = positive("--overdue-after", Duration.ZERO);
         if (overdueAfter.isZero()) {
-            return period.compareTo(SHORTEST_SCHEDULE) < 0 ? null : JobSchedule.ofPeriod(period);
+            return period.compareTo(JobSchedule.SHORTEST_PERIOD) < 0 ? null : JobSchedule.ofPeriod(period);
         }
         if (overdueAfter.compareTo(period) <= 0) {
             throw CommandException.usage("--overdue-after must be longer than --once-per. --overdue-after="

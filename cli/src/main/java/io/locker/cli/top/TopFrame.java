@@ -1,11 +1,11 @@
 package io.locker.cli.top;
 
+import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.cli.support.Durations;
 import io.locker.cli.support.HolderText;
 import io.locker.cli.support.SafeText;
 import io.locker.cli.support.TextWidth;
-import io.locker.ui.jobs.JobState;
 import io.locker.ui.model.ClusterMonitor;
 import io.locker.ui.model.Cycle;
 import io.locker.ui.model.JobStatus;

@@ -1,8 +1,18 @@
 package io.locker.cli.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.Locker;
+import io.locker.LockerOptions;
+import io.locker.api.DistributedJob;
+import io.locker.api.Hold;
+import io.locker.api.JobInfo;
+import io.locker.api.JobState;
+import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
+import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +51,30 @@ final class JobsCommandTest extends CommandTest {
         assertThat(output(0, "jobs", "--forget", "b")).isEmpty();
 
         assertThat(output(0, "jobs", "--json")).isEqualTo("[]\n");
+    }
+
+    @Test
+    void theCommandAndJavaShareTheirRecords() throws InterruptedException {
+        try (Locker locker = Locker.open(at(), LockerOptions.defaults().withRequestTimeout(Await.SOON))) {
+            DistributedJob job = locker.job("job");
+            assertThatThrownBy(() -> job.runOnceFor(Instant.EPOCH, hold -> {
+                        throw new ArithmeticException();
+                    }))
+                    .isInstanceOf(ArithmeticException.class);
+
+            assertThat(output(1, "jobs", "--check")).startsWith("job  failed with java.lang.ArithmeticException, ");
+            assertThat(output(0, "top", "--once"))
+                    .contains("java.lang.ArithmeticException")
+                    .doesNotContain("~ticks");
+            assertThat(output(0, "ls")).isEmpty();
+            assertThat(output(0, "run", "--once-per", "1h", "job", "--", "echo", "ran"))
+                    .isEqualTo("ran\n");
+
+            assertThat(job.runOncePer(Duration.ofHours(1), Hold::check)).isFalse();
+            assertThat(job.inspect().runs())
+                    .extracting(JobInfo.Run::state)
+                    .containsExactly(JobState.SUCCEEDED, JobState.FAILED);
+        }
     }
 
     private String output(int exitCode, String... arguments) {

@@ -103,8 +103,8 @@ public final class TestLocker implements AutoCloseable {
     }
 
     /**
-     * Advances the clock, for {@code maxHold}, {@code holdAtLeast} and wait timeouts. A hold whose lease is shorter
-     * than that time is lost.
+     * Advances the clock, for {@code maxHold}, {@code holdAtLeast}, wait timeouts and the periods of jobs. A hold whose
+     * lease is shorter than that time is lost.
      *
      * @param time the time to skip; must not be negative
      */

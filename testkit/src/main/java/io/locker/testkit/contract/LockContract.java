@@ -216,6 +216,14 @@ public abstract class LockContract {
     }
 
     @Nested
+    class Jobs extends JobContract {
+        @Override
+        ContractFixture fixture() {
+            return fixture;
+        }
+    }
+
+    @Nested
     class Shards extends ShardContract {
         @Override
         ContractFixture fixture() {

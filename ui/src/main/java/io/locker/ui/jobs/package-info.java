@@ -1,4 +1,4 @@
-/** What {@code locker run} stores in locks: the runs of a job, and the run that encloses another. */
+/** What {@code locker run} stores in the purpose of a claim: the run that encloses another. */
 @NullMarked
 package io.locker.ui.jobs;
 

@@ -1,12 +1,12 @@
 package io.locker.ui.model;
 
 import io.locker.api.DurationText;
+import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockName;
-import io.locker.ui.jobs.JobHistory;
-import io.locker.ui.jobs.JobRun;
-import io.locker.ui.jobs.JobStart;
-import io.locker.ui.jobs.JobState;
+import io.locker.jobs.JobHistory;
+import io.locker.jobs.JobRun;
+import io.locker.jobs.JobStart;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * A job of {@code locker run}.
+ * A job of {@code locker run} or of a Java program.
  *
  * @param history its recorded runs, with the ages as of the read
  * @param running whether a run has started or, since earlier versions record no start, the job's lock has a holder
@@ -70,7 +70,7 @@ public record JobStatus(JobHistory history, boolean running, long readAt) {
 
     private static String failure(JobRun run) {
         return switch (run.ending()) {
-            case EXITED -> "exit code " + run.exitCode() + ",";
+            case EXITED -> run.outcome() + ",";
             case NOT_STARTED -> "could not start, exit code " + run.exitCode() + ",";
             case STOPPED -> "told to stop, exit code " + run.exitCode() + ",";
             case DIED -> "started";

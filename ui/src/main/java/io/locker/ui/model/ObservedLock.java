@@ -4,7 +4,8 @@ import io.locker.api.FencingToken;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.election.LeaderAttachment;
-import io.locker.ui.jobs.JobHistory;
+import io.locker.jobs.JobHistory;
+import io.locker.jobs.JobRecordKind;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -146,6 +147,13 @@ public record ObservedLock(
     /** Returns the history that this lock stores, with the ages as of {@link #readAt}. */
     public Optional<JobHistory> job() {
         return Optional.ofNullable(value).map(Value::job);
+    }
+
+    /** Returns whether this lock only stores when a job last started, which listings omit. */
+    boolean storesSchedule() {
+        return value != null
+                && (JobRecordKind.TICKS.matches(name, value.text())
+                        || JobRecordKind.INTERVAL.matches(name, value.text()));
     }
 
     boolean isIdle() {

@@ -40,7 +40,7 @@ public final class Overview {
         List<ObservedLock> quiet = new ArrayList<>();
         List<ObservedLock> histories = new ArrayList<>();
         for (ObservedLock lock : snapshot.locks()) {
-            if (!isVisible(lock.name())) {
+            if (!isVisible(lock.name()) || lock.storesSchedule()) {
                 continue;
             }
             if (lock.job().isPresent()) {

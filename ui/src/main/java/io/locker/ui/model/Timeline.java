@@ -1,9 +1,9 @@
 package io.locker.ui.model;
 
 import io.locker.api.FencingToken;
+import io.locker.jobs.JobHistory;
+import io.locker.jobs.JobRun;
 import io.locker.spi.TimeSource;
-import io.locker.ui.jobs.JobHistory;
-import io.locker.ui.jobs.JobRun;
 import io.locker.ui.model.Event.Kind;
 import io.locker.ui.model.Event.Subject;
 import io.locker.ui.model.ObservedLock.Holder;
@@ -46,7 +46,7 @@ final class Timeline {
     void addChanges(ObservedLock before, ObservedLock after) {
         if (after.job().isPresent()) {
             addRuns(before, after.job().get());
-        } else if (before.job().isEmpty()) {
+        } else if (before.job().isEmpty() && !after.storesSchedule()) {
             addHolds(before, after);
             if (!before.waiters().isEmpty() || !after.waiters().isEmpty()) {
                 addWaits(before, after);

@@ -1,4 +1,4 @@
-// The jobs that `locker run` has recorded, and their runs.
+// The jobs that `locker run` and Java programs have recorded, and their runs.
 
 import { h } from './dom.js';
 import { listing } from './listing.js';
@@ -13,7 +13,8 @@ export const jobs = {
     title: 'Jobs',
     subtitle: 'By default, jobs that need attention are first. Open a job to see its runs.',
     search: 'jobs',
-    render: answer => listing(answer, 'jobs', [h('code', {}, 'locker run --once-per'), ' records its runs here.'],
+    render: answer => listing(answer, 'jobs',
+        [h('code', {}, 'locker run --once-per'), ' and Java jobs record their runs here.'],
         items => table('Jobs', items, job => job.name, [
             ['Job', job => lockLink(job.name), 'medium', 'name'],
             ['State', jobState, undefined, 'state'],

@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.api.FencingToken;
+import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockName;
+import io.locker.jobs.JobHistory;
+import io.locker.jobs.JobRun;
+import io.locker.jobs.JobRun.Ending;
+import io.locker.jobs.JobSchedule;
+import io.locker.jobs.JobStart;
 import io.locker.testkit.TestProcess;
-import io.locker.ui.jobs.JobRun.Ending;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;

@@ -1,14 +1,14 @@
 package io.locker.ui.model;
 
-import static io.locker.ui.jobs.JobState.DIED;
+import static io.locker.api.JobState.DIED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.locker.api.FencingToken;
 import io.locker.api.Liveness;
 import io.locker.api.LockName;
-import io.locker.ui.jobs.JobHistory;
-import io.locker.ui.jobs.JobStart;
+import io.locker.jobs.JobHistory;
+import io.locker.jobs.JobStart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

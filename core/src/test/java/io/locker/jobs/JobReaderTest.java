@@ -1,8 +1,9 @@
-package io.locker.ui.jobs;
+package io.locker.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.FencingToken;
+import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockInfo;
 import io.locker.api.LockMode;

@@ -1,4 +1,4 @@
-package io.locker.ui.jobs;
+package io.locker.jobs;
 
 import io.locker.api.Liveness;
 import io.locker.api.LockInfo;
@@ -25,7 +25,7 @@ public final class JobReader {
     /**
      * Creates a reader.
      *
-     * @param statusOf reads locks, like {@link io.locker.Locker#statusOf}; its exceptions reach the caller
+     * @param statusOf reads locks, like {@link JobClient#statusOf}; its exceptions reach the caller
      * @param backendHasClock whether the ages of values are known; if not, they come from the hosts' wall clocks
      */
     public JobReader(Function<List<LockName>, List<LockStatus>> statusOf, boolean backendHasClock) {
@@ -92,7 +92,7 @@ public final class JobReader {
 
     private Optional<JobHistory> storedIn(LockInfo lock) {
         return lock.value()
-                .filter(value -> JobHistory.isStoredIn(lock))
+                .filter(value -> JobRecordKind.RUNS.isStoredIn(lock))
                 .flatMap(value -> JobHistory.from(value, backendHasClock))
                 .filter(history -> JobHistory.lockOf(history.job()).equals(lock.name()));
     }

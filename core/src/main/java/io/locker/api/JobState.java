@@ -1,4 +1,4 @@
-package io.locker.ui.jobs;
+package io.locker.api;
 
 import java.util.Locale;
 
@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum JobState {
     /** The last run lost its lock without recording an end: it was killed, or its machine failed. */
     DIED,
-    /** The last run failed, could not start its command, or was told to stop. */
+    /** The last run threw an exception, or its command failed, could not start or was told to stop. */
     FAILED,
     /** The job has not run within its schedule, or its current run seems to hang. */
     OVERDUE,
@@ -17,12 +17,12 @@ public enum JobState {
     /** No run is recorded. */
     UNKNOWN;
 
-    /** Returns whether an operator should look at the job. */
+    /** {@return whether an operator should look at the job} */
     public boolean needsAttention() {
         return this != RUNNING && this != SUCCEEDED;
     }
 
-    /** Returns the name for people and JSON, such as {@code overdue}. */
+    /** {@return the name for people and JSON, such as {@code overdue}} */
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

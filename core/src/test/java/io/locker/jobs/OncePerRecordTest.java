@@ -1,4 +1,4 @@
-package io.locker.cli.run;
+package io.locker.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.locker.cli.jobs;
+package io.locker.jobs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,18 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.FencingToken;
+import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
+import io.locker.jobs.JobRun.Ending;
 import io.locker.memory.VirtualTime;
-import io.locker.ui.jobs.JobHistory;
-import io.locker.ui.jobs.JobRun;
-import io.locker.ui.jobs.JobRun.Ending;
-import io.locker.ui.jobs.JobSchedule;
-import io.locker.ui.jobs.JobStart;
-import io.locker.ui.jobs.JobState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -38,6 +35,10 @@ final class JobHistoryTest {
                 new FencingToken(++lastToken),
                 exitCode,
                 new JobRun.Timing(Instant.EPOCH, age, Duration.ZERO));
+    }
+
+    private static JobHistoryStore storeOf(Locker locker, LockName job) {
+        return LockJob.of(locker.job(job.value())).history();
     }
 
     private Locker open() {
@@ -72,13 +73,13 @@ final class JobHistoryTest {
     @Test
     void agesFollowTheBackendsClockAcrossRewrites() throws InterruptedException {
         try (Locker locker = open()) {
-            JobHistoryStore store = new JobHistoryStore(locker);
-            store.addEnd(JOB, token -> run(0, Duration.ZERO), Optional.empty());
+            JobHistoryStore store = storeOf(locker, JOB);
+            store.addEnd(token -> run(0, Duration.ZERO), Optional.empty());
             time.advance(Duration.ofHours(2));
-            store.addEnd(JOB, token -> run(1, Duration.ZERO), Optional.empty());
+            store.addEnd(token -> run(1, Duration.ZERO), Optional.empty());
             time.advance(Duration.ofHours(1));
 
-            assertThat(store.read(JOB).runs())
+            assertThat(store.read().runs())
                     .extracting(run -> run.timing().age().toHours())
                     .containsExactly(1L, 3L);
         }
@@ -89,65 +90,63 @@ final class JobHistoryTest {
         LockName longest = new LockName("\u00f6".repeat(LockName.MAX_CHARACTERS));
         JobRun.Timing timing = new JobRun.Timing(Instant.parse("2200-01-01T00:00:00Z"), DAY.multipliedBy(80), DAY);
         try (Locker locker = open()) {
-            JobHistoryStore store = new JobHistoryStore(locker);
+            JobHistoryStore store = storeOf(locker, longest);
             for (int i = 0; i <= JobHistory.MAX_RUNS; i++) {
                 JobRun run = new JobRun(
                         "h".repeat(160), new FencingToken(Long.MAX_VALUE - i), i * 20, timing, Ending.NOT_STARTED);
-                store.addEnd(longest, token -> run, DAILY);
+                store.addEnd(token -> run, DAILY);
             }
 
-            assertThat(store.readStoredIn(locker.names("", "", 10)))
-                    .singleElement()
-                    .satisfies(history -> {
-                        assertThat(history.job()).isEqualTo(longest);
-                        assertThat(history.runs()).hasSize(JobHistory.MAX_RUNS + 1);
-                    });
+            assertThat(store.read()).satisfies(history -> {
+                assertThat(history.job()).isEqualTo(longest);
+                assertThat(history.runs()).hasSize(JobHistory.MAX_RUNS + 1);
+            });
         }
     }
 
     @Test
     void aJobTurnsOverdueByTheBackendsClockAndStaysSo() throws InterruptedException {
         try (Locker locker = open()) {
-            JobHistoryStore store = new JobHistoryStore(locker);
-            store.addEnd(JOB, token -> run(0, Duration.ZERO), Optional.of(JobSchedule.ofPeriod(DAY.multipliedBy(60))));
-            store.addEnd(JOB, token -> run(0, Duration.ZERO), Optional.empty());
+            JobHistoryStore store = storeOf(locker, JOB);
+            store.addEnd(token -> run(0, Duration.ZERO), Optional.of(JobSchedule.ofPeriod(DAY.multipliedBy(60))));
+            store.addEnd(token -> run(0, Duration.ZERO), Optional.empty());
 
             time.advance(DAY.multipliedBy(119));
-            assertThat(store.read(JOB).state()).isEqualTo(JobState.SUCCEEDED);
+            assertThat(store.read().state()).isEqualTo(JobState.SUCCEEDED);
             time.advance(DAY.multipliedBy(2));
-            assertThat(store.read(JOB).state()).isEqualTo(JobState.OVERDUE);
+            assertThat(store.read().state()).isEqualTo(JobState.OVERDUE);
             time.advance(DAY.multipliedBy(80));
-            assertThat(store.read(JOB).state()).isEqualTo(JobState.OVERDUE);
+            assertThat(store.read().state()).isEqualTo(JobState.OVERDUE);
         }
     }
 
     @Test
     void aDeadRunStaysInTheHistoryUntilItReportsItsEnd() throws InterruptedException {
         try (Locker locker = open()) {
-            JobHistoryStore store = new JobHistoryStore(locker);
+            JobHistoryStore store = storeOf(locker, JOB);
             JobRun frozen = run(79, Duration.ZERO);
             store.addStart(
-                    JOB, new JobStart("web-1:7", frozen.token(), Instant.EPOCH, Duration.ZERO, Liveness.ALIVE), DAILY);
-            store.addEnd(JOB, token -> run(0, Duration.ZERO), DAILY);
-            assertThat(store.read(JOB).runs()).extracting(JobRun::result).containsExactly("succeeded", "died");
+                    new JobStart("web-1:7", frozen.token(), Instant.EPOCH, Duration.ZERO, Liveness.ALIVE), DAILY);
+            store.addEnd(token -> run(0, Duration.ZERO), DAILY);
+            assertThat(store.read().runs()).extracting(JobRun::result).containsExactly("succeeded", "died");
 
-            store.addEnd(JOB, token -> new JobRun("web-1:7", frozen.token(), 79, frozen.timing()), DAILY);
+            store.addEnd(token -> new JobRun("web-1:7", frozen.token(), 79, frozen.timing()), DAILY);
 
-            assertThat(store.read(JOB).runs()).extracting(JobRun::exitCode).containsExactly(0, 79);
+            assertThat(store.read().runs()).extracting(JobRun::exitCode).containsExactly(0, 79);
         }
     }
 
     @Test
     void aSkippedRunRestoresAScheduleButCreatesNoJob() throws InterruptedException {
         try (Locker locker = open()) {
-            JobHistoryStore store = new JobHistoryStore(locker);
-            store.updateSchedule(JOB, DAILY.orElseThrow());
+            JobHistoryStore store = storeOf(locker, JOB);
+            store.updateSchedule(DAILY.orElseThrow());
             assertThat(locker.names("", "", 10)).isEmpty();
 
-            store.addEnd(JOB, token -> run(0, Duration.ZERO), Optional.empty());
-            store.updateSchedule(JOB, DAILY.orElseThrow());
+            store.addEnd(token -> run(0, Duration.ZERO), Optional.empty());
+            store.updateSchedule(DAILY.orElseThrow());
 
-            assertThat(store.read(JOB).schedule()).isEqualTo(DAILY);
+            assertThat(store.read().schedule()).isEqualTo(DAILY);
         }
     }
 
@@ -156,11 +155,28 @@ final class JobHistoryTest {
         try (Locker locker = open()) {
             locker.lock("job~runs").run(hold -> hold.attach("mine", DAY));
 
-            assertThatThrownBy(() -> new JobHistoryStore(locker).addEnd(JOB, token -> run(0, DAY), DAILY))
+            assertThatThrownBy(() -> storeOf(locker, JOB).addEnd(token -> run(0, DAY), DAILY))
                     .isInstanceOf(NotPermittedException.class);
             assertThat(locker.lock("job~runs").inspect().value().orElseThrow().text())
                     .isEqualTo("mine");
         }
+    }
+
+    @Test
+    void oldExceptionsGiveWayToRunsAndStarts() {
+        String holder = "h".repeat(160);
+        Optional<String> exception = Optional.of("E".repeat(200));
+        JobRun run = new JobRun(
+                holder, new FencingToken(Long.MAX_VALUE), 1, run(1, DAY).timing(), Ending.EXITED, exception);
+        JobHistory full = new JobHistory(JOB, Collections.nCopies(11, run))
+                .with(new JobStart(holder, run.token(), Instant.EPOCH, DAY, Liveness.UNKNOWN));
+
+        JobHistory read = JobHistory.decode(full.encode()).orElseThrow();
+
+        assertThat(full.encode()).hasSizeLessThanOrEqualTo(4_000);
+        assertThat(read.running()).hasSize(1);
+        assertThat(read.runs()).hasSize(11).startsWith(run);
+        assertThat(read.runs().get(10).exception()).isEmpty();
     }
 
     @Test

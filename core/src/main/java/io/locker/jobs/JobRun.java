@@ -1,24 +1,29 @@
-package io.locker.ui.jobs;
+package io.locker.jobs;
 
 import io.locker.api.FencingToken;
+import io.locker.api.JobInfo;
+import io.locker.api.JobState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * One finished run of a job.
  *
- * @param holder the host and process id of {@code locker run}
+ * @param holder the name of the client that ran it
  * @param token the token of its grant; that of the history's lock if the run never had the job's lock
  * @param exitCode 0 only for a success, because scripts and earlier versions judge a run by this number alone
  * @param timing when the command ran
  * @param ending how the run ended
+ * @param exception the class name of the exception that failed a Java job
  */
-public record JobRun(String holder, FencingToken token, int exitCode, Timing timing, Ending ending) {
+public record JobRun(
+        String holder, FencingToken token, int exitCode, Timing timing, Ending ending, Optional<String> exception) {
 
     /** How a run ended. */
     public enum Ending {
-        /** The command exited by itself, and the exit code is that of {@code locker run}. */
+        /** The command exited by itself, and the exit code is that of {@code locker run}; or Java code ended. */
         EXITED,
         /** The command could not be started. */
         NOT_STARTED,
@@ -51,6 +56,11 @@ public record JobRun(String holder, FencingToken token, int exitCode, Timing tim
         }
     }
 
+    /** Creates a run without an exception. */
+    public JobRun(String holder, FencingToken token, int exitCode, Timing timing, Ending ending) {
+        this(holder, token, exitCode, timing, ending, Optional.empty());
+    }
+
     /** Creates a run whose command exited by itself. */
     public JobRun(String holder, FencingToken token, int exitCode, Timing timing) {
         this(holder, token, exitCode, timing, Ending.EXITED);
@@ -65,10 +75,27 @@ public record JobRun(String holder, FencingToken token, int exitCode, Timing tim
         return exitCode == 0;
     }
 
+    /** Returns the class name of the exception, or a text such as {@code exit code 3}. */
+    public String outcome() {
+        return exception.orElse("exit code " + exitCode);
+    }
+
+    JobState state() {
+        if (succeeded()) {
+            return JobState.SUCCEEDED;
+        }
+        return ending == Ending.DIED ? JobState.DIED : JobState.FAILED;
+    }
+
+    JobInfo.Run info() {
+        Optional<String> failure = state() == JobState.FAILED ? Optional.of(outcome()) : Optional.empty();
+        return new JobInfo.Run(holder, token, state(), timing.startedAt(), timing.age(), timing.duration(), failure);
+    }
+
     /** Returns the result for people, such as {@code failed with exit code 3}. */
     public String result() {
         return switch (ending) {
-            case EXITED -> succeeded() ? "succeeded" : "failed with exit code " + exitCode;
+            case EXITED -> succeeded() ? "succeeded" : "failed with " + outcome();
             case NOT_STARTED -> "failed to start with exit code " + exitCode;
             case STOPPED -> "failed with exit code " + exitCode + " (told to stop)";
             case DIED -> "died";
@@ -77,7 +104,8 @@ public record JobRun(String holder, FencingToken token, int exitCode, Timing tim
 
     /** Returns a copy of this run with the given age. */
     public JobRun withAge(Duration age) {
-        return new JobRun(holder, token, exitCode, new Timing(timing.startedAt(), age, timing.duration()), ending);
+        return new JobRun(
+                holder, token, exitCode, new Timing(timing.startedAt(), age, timing.duration()), ending, exception);
     }
 
     /** Shared grants can have equal tokens, so the holder is part of a run's identity. */

@@ -1,9 +1,9 @@
-package io.locker.ui.jobs;
+package io.locker.jobs;
 
 import io.locker.api.FencingToken;
 import io.locker.api.Liveness;
 import io.locker.api.LockName;
-import io.locker.ui.jobs.JobRun.Ending;
+import io.locker.jobs.JobRun.Ending;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * locker runs/1 JOB
  * START AGE DURATION EXIT-CODE TOKEN HOLDER    a finished run
  * ending stopped                               how the run on the line above ended, unless it exited by itself
+ * exception CLASS                              what the run on the line above threw
  * schedule PERIOD OVERDUE-AFTER
  * started START AGE TOKEN HOLDER               a run that has not finished
  * </pre>
@@ -28,12 +29,14 @@ import java.util.stream.Stream;
  * finished runs, so their lines must be right without the others.
  */
 final class JobHistoryCodec {
-    static final String HEADER = "locker runs/1 ";
+    private static final String HEADER = JobRecordKind.RUNS.header();
 
     /** The maximum length of an attached value. */
     private static final int MAX_LENGTH = 4_000;
 
     private static final String ENDING = "ending ";
+    private static final String EXCEPTION = "exception ";
+    private static final Pattern CLASS_NAME = Pattern.compile("[\\p{L}\\p{N}_$.]{1,200}");
     private static final Pattern RUN =
             Pattern.compile("(\\d{1,15}) (-?\\d{1,15}) (\\d{1,15}) (\\d{1,3}) (\\d{1,19}) (.*)", Pattern.DOTALL);
     private static final Pattern START =
@@ -42,16 +45,33 @@ final class JobHistoryCodec {
 
     private JobHistoryCodec() {}
 
-    /** Omits the latest starts if so many runs share the lock that they do not fit. Their ends are still recorded. */
+    /**
+     * Omits the exceptions of the oldest runs if the value would be too long. Omits the latest starts if so many runs
+     * share the lock that they still do not fit; their ends are recorded nevertheless.
+     */
     static String encode(JobHistory history) {
+        int exceptions = history.runs().size();
+        String text = encode(history, exceptions);
+        while (text.length() > MAX_LENGTH) {
+            text = exceptions > 0 ? encode(history, --exceptions) : text.substring(0, text.lastIndexOf('\n'));
+        }
+        return text;
+    }
+
+    private static String encode(JobHistory history, int runsWithException) {
         StringBuilder text = new StringBuilder(HEADER).append(history.job().value());
-        for (JobRun run : history.runs()) {
+        for (int i = 0; i < history.runs().size(); i++) {
+            JobRun run = history.runs().get(i);
             JobRun.Timing timing = run.timing();
             text.append("\n" + timing.startedAt().toEpochMilli() + " "
                     + timing.age().toMillis() + " " + timing.duration().toMillis() + " " + run.exitCode() + " "
                     + run.token() + " " + run.holder());
             if (run.ending() != Ending.EXITED) {
                 text.append("\n" + ENDING + run.ending().label());
+            } else if (i < runsWithException) {
+                run.exception()
+                        .filter(CLASS_NAME.asMatchPredicate())
+                        .ifPresent(name -> text.append("\n" + EXCEPTION + name));
             }
         }
         history.schedule()
@@ -59,11 +79,8 @@ final class JobHistoryCodec {
                         text.append("\nschedule " + schedule.period().toMillis() + " "
                                 + schedule.overdueAfter().toMillis()));
         for (JobStart start : history.running()) {
-            String line = "\nstarted " + start.startedAt().toEpochMilli() + " "
-                    + start.age().toMillis() + " " + start.token() + " " + start.holder();
-            if (text.length() + line.length() <= MAX_LENGTH) {
-                text.append(line);
-            }
+            text.append("\nstarted " + start.startedAt().toEpochMilli() + " "
+                    + start.age().toMillis() + " " + start.token() + " " + start.holder());
         }
         return text.toString();
     }
@@ -106,7 +123,10 @@ final class JobHistoryCodec {
                 .findFirst()
                 .orElse(Ending.EXITED);
         JobRun.Timing timing = new JobRun.Timing(startedAt(fields), millis(fields, 2), millis(fields, 3));
-        return new JobRun(fields.group(6), FencingToken.parse(fields.group(5)), exitCode, timing, ending);
+        Optional<String> exception = exitCode != 0 && nextLine.startsWith(EXCEPTION)
+                ? Optional.of(nextLine.substring(EXCEPTION.length())).filter(CLASS_NAME.asMatchPredicate())
+                : Optional.empty();
+        return new JobRun(fields.group(6), FencingToken.parse(fields.group(5)), exitCode, timing, ending, exception);
     }
 
     private static JobStart start(Matcher fields) {

@@ -1,4 +1,4 @@
-package io.locker.cli.run;
+package io.locker.jobs;
 
 import io.locker.api.LockInfo.AttachedValue;
 import java.time.Duration;

@@ -1,14 +1,17 @@
-package io.locker.ui.jobs;
+package io.locker.jobs;
 
 import io.locker.api.FencingToken;
+import io.locker.api.JobInfo;
+import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A run of a job that has started, and has not recorded its end.
  *
- * @param holder the host and process id of {@code locker run}
+ * @param holder the name of the client that runs it
  * @param token the token of its grant
  * @param startedAt the start, by the wall clock of the host that runs it
  * @param age the time since the start, by the backend's clock if it has one
@@ -25,6 +28,10 @@ public record JobStart(String holder, FencingToken token, Instant startedAt, Dur
 
     JobStart withLiveness(Liveness otherLiveness) {
         return new JobStart(holder, token, startedAt, age, otherLiveness);
+    }
+
+    JobInfo.Run info() {
+        return new JobInfo.Run(holder, token, JobState.RUNNING, startedAt, age, Duration.ZERO, Optional.empty());
     }
 
     JobRun died() {

@@ -1,5 +1,7 @@
-package io.locker.ui.jobs;
+package io.locker.jobs;
 
+import io.locker.api.JobInfo;
+import io.locker.api.JobState;
 import io.locker.api.Liveness;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
@@ -16,9 +18,7 @@ import java.util.stream.Stream;
 /**
  * The latest runs of a job, and its schedule.
  *
- * <p>The history is the value of a second lock, {@code NAME~runs}, because earlier versions honour {@code --once-per}
- * only if the value of the job's own lock is exactly their record. The name has a suffix instead of a prefix, so that
- * access rules for a prefix cover both locks. {@link JobHistoryCodec} describes the value.
+ * <p>The history is the value of the lock {@code NAME~runs}. {@link JobHistoryCodec} describes the value.
  *
  * @param job the name of the job's lock
  * @param runs the finished runs, the most recently finished first
@@ -31,8 +31,6 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
      * the longest names.
      */
     public static final int MAX_RUNS = 10;
-
-    private static final String SUFFIX = "~runs";
 
     /** A shorter run never counts as hanging, however short the job's period is. */
     private static final Duration SHORTEST_HANG = Duration.ofMinutes(1);
@@ -51,7 +49,7 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
     /** Returns the state of the job, as of the ages in this history. */
     public JobState state() {
         if (!runs.isEmpty() && !runs.get(0).succeeded()) {
-            return runs.get(0).ending() == JobRun.Ending.DIED ? JobState.DIED : JobState.FAILED;
+            return runs.get(0).state();
         }
         if (schedule.filter(expected -> isOverdue(expected.overdueAfter())).isPresent()) {
             return JobState.OVERDUE;
@@ -78,17 +76,12 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
                         .allMatch(run -> age.compareTo(run.timing().duration().multipliedBy(2)) > 0);
     }
 
-    /**
-     * Returns whether a lock stores the history of a job.
-     *
-     * @param lock any lock
-     * @return true if its name and its value are those of a history
-     */
-    public static boolean isStoredIn(LockInfo lock) {
-        return mayBeStoredIn(lock.name().value())
-                && lock.value()
-                        .filter(value -> value.text().startsWith(JobHistoryCodec.HEADER))
-                        .isPresent();
+    /** Returns this history as programs see it. */
+    public JobInfo info() {
+        List<JobInfo.Run> all = new ArrayList<>();
+        running.forEach(start -> all.add(0, start.info()));
+        runs.forEach(run -> all.add(run.info()));
+        return new JobInfo(job, state(), all);
     }
 
     /**
@@ -98,7 +91,7 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
      * @return true if the name has the suffix of a history
      */
     public static boolean mayBeStoredIn(String name) {
-        return name.endsWith(SUFFIX);
+        return name.endsWith(JobRecordKind.RUNS.suffix());
     }
 
     /**
@@ -125,11 +118,7 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
 
     /** Returns the name of the lock that stores the history of a job. */
     public static LockName lockOf(LockName job) {
-        try {
-            return new LockName(job.value() + SUFFIX);
-        } catch (IllegalArgumentException tooLong) {
-            return new LockName(LockName.encode(job.value() + SUFFIX).value() + SUFFIX);
-        }
+        return JobRecordKind.RUNS.lockOf(job);
     }
 
     /** Returns a copy with the given schedule. */
@@ -171,11 +160,14 @@ public record JobHistory(LockName job, List<JobRun> runs, List<JobStart> running
         return new JobHistory(job, kept, running, schedule);
     }
 
-    /** Returns a copy in which each start has the liveness of its grant, and is dead if it has none. */
+    /**
+     * Returns a copy in which each start has the liveness of its grant, and is dead if it has none. A client that keeps
+     * a grant, or passes it between threads, gives its holds greater tokens than the backend shows.
+     */
     public JobHistory checkedAgainst(LockStatus jobLock) {
         return withLiveness(start -> jobLock.info().holders().stream()
-                .filter(holder ->
-                        holder.token().equals(start.token()) && holder.holder().equals(start.holder()))
+                .filter(holder -> holder.token().value() <= start.token().value()
+                        && holder.holder().equals(start.holder()))
                 .filter(holder -> !holder.grant().released())
                 .map(jobLock::liveness)
                 .findFirst()

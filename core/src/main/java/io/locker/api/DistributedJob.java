@@ -1,0 +1,124 @@
+package io.locker.api;
+
+import io.locker.api.DistributedLock.LockedAction;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * Work that several processes start, and that only one of them is to do. An instance only describes the job; it is
+ * cheap, and need not be closed.
+ *
+ * <pre>{@code
+ * locker.job("nightly-report").runOncePer(Duration.ofHours(20), hold -> reports.sendAll());
+ * }</pre>
+ *
+ * <p>The work runs on the calling thread, under the exclusive lock that has the job's name. It receives the
+ * {@link Hold}, and must not release it. Each run is recorded in the backend, in the same history as those of
+ * {@code locker run}. A failure to record a run is written to the logger {@code io.locker.jobs}, and does not fail the
+ * call.
+ *
+ * <p>On a backend that cannot keep a value with a free lock, all methods that run work throw a
+ * {@link NotPermittedException}. All methods may be called from any thread.
+ */
+public interface DistributedJob {
+
+    /** {@return the name of this job, and of its lock} */
+    LockName name();
+
+    /**
+     * Returns a view of this job that acquires its lock with other options. No I/O.
+     *
+     * @param options the options; {@code runOnceFor} ignores those for waiting
+     * @return the view
+     */
+    DistributedJob withOptions(AcquireOptions options);
+
+    /**
+     * Waits for the lock and runs the work, whenever the job last ran. The run uses up no period and no tick.
+     *
+     * @param work the work
+     * @param <X> the checked exception of the work, if any
+     * @throws X if the work throws it
+     * @throws InterruptedException if interrupted while waiting; the work has not run
+     * @throws LockLostException if the hold was lost before the work ended
+     * @throws LockException if the backend failed or refused, or the wait timed out; the work has not run, and a retry
+     *     is safe
+     */
+    <X extends Exception> void runNow(LockedAction<X> work) throws X, InterruptedException;
+
+    /**
+     * Waits for the lock, and runs the work unless a successful run of this kind started less than a period before this
+     * call. If a run fails or dies, the next caller tries again. This is the rule of {@code locker run --once-per}, and
+     * the two honor each other's successes. The success replaces any value that is attached to the lock. The job is
+     * overdue after two periods without a run.
+     *
+     * @param period from 1 ms to ten years, by the backend's clock, or by the machines' wall clocks if it has none;
+     *     choose it a little shorter than the interval of the calls
+     * @param work the work
+     * @param <X> the checked exception of the work, if any
+     * @return true if the work ran in this call, and false if it was skipped
+     * @throws X if the work throws it
+     * @throws InterruptedException if interrupted while waiting; the work has not run
+     * @throws LockLostException if the hold was lost before the work ended
+     * @throws LockException if the backend failed or refused, or the wait timed out; the work has not run, and a retry
+     *     is safe
+     * @throws IllegalArgumentException if the period is out of range
+     */
+    <X extends Exception> boolean runOncePer(Duration period, LockedAction<X> work) throws X, InterruptedException;
+
+    /**
+     * Runs the work unless a run has already started for this tick, or the lock is held. A tick starts at most once,
+     * even if its run fails or dies. Ticks are only compared with each other, and never with a clock. Old ticks are
+     * remembered as ranges, so one that lies between two old ticks may be skipped although it never ran.
+     *
+     * <p>This method does not wait for another run to end. If the backend cannot tell whether the lock's holder is
+     * alive, it waits for that holder's next heartbeat, and at most for its lease.
+     *
+     * @param tick the time for which the run was scheduled, which must be the same in all processes, to the millisecond
+     * @param work the work
+     * @param <X> the checked exception of the work, if any
+     * @return true if the work ran in this call, and false if it was skipped
+     * @throws X if the work throws it
+     * @throws InterruptedException if interrupted while waiting; the work has not run
+     * @throws LockLostException if the hold was lost before the work ended
+     * @throws LockException if the backend failed or refused; the work has not run, and a retry is safe
+     */
+    <X extends Exception> boolean runOnceFor(Instant tick, LockedAction<X> work) throws X, InterruptedException;
+
+    /**
+     * Runs the work at most once for a tick, as the method without {@code nextTick} does, and records when the job is
+     * due again. The job is overdue if the next run is late by the time between the two ticks, but at least by a minute
+     * and at most by an hour.
+     *
+     * @param tick the time for which the run was scheduled
+     * @param nextTick the following tick of the schedule
+     * @param work the work
+     * @param <X> the checked exception of the work, if any
+     * @return true if the work ran in this call, and false if it was skipped
+     * @throws X if the work throws it
+     * @throws InterruptedException if interrupted while waiting; the work has not run
+     * @throws LockLostException if the hold was lost before the work ended
+     * @throws LockException if the backend failed or refused; the work has not run, and a retry is safe
+     * @throws IllegalArgumentException if {@code nextTick} is not after {@code tick}
+     */
+    <X extends Exception> boolean runOnceFor(Instant tick, Instant nextTick, LockedAction<X> work)
+            throws X, InterruptedException;
+
+    /**
+     * Reads the state and the history of this job, without taking a lock.
+     *
+     * @return the snapshot; its state is {@link JobState#UNKNOWN} if no run is recorded
+     * @throws BackendUnavailableException if the backend did not respond; a retry is safe
+     */
+    JobInfo inspect();
+
+    /**
+     * Deletes the history of this job and the record of its ticks, so that a retired job does not become overdue. A
+     * success of {@link #runOncePer} still counts until its period ends.
+     *
+     * @return whether the job had recorded runs
+     * @throws InterruptedException if interrupted while another client updates the records
+     * @throws LockException if the backend failed or refused; some records may remain, and a retry is safe
+     */
+    boolean forget() throws InterruptedException;
+}

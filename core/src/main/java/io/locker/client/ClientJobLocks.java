@@ -1,0 +1,53 @@
+package io.locker.client;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.DistributedLock;
+import io.locker.api.LockMode;
+import io.locker.api.LockName;
+import io.locker.api.LockStatus;
+import io.locker.jobs.JobClient;
+import io.locker.spi.Capabilities;
+import io.locker.spi.TimeSource;
+import java.util.List;
+
+/** Gives jobs access to the locks of a client. */
+record ClientJobLocks(LockClient client, boolean recoversFromOutages) implements JobClient {
+
+    @Override
+    public DistributedLock lock(LockName name) {
+        return client.lock(name, LockMode.EXCLUSIVE);
+    }
+
+    @Override
+    public List<LockStatus> statusOf(List<LockName> names) {
+        return client.statusOf(names);
+    }
+
+    @Override
+    public boolean expireDeadSessions(LockName name) throws InterruptedException {
+        return client.expireDeadSessions(List.of(name));
+    }
+
+    @Override
+    public Capabilities capabilities() {
+        return client.capabilities();
+    }
+
+    @Override
+    public String holder() {
+        return client.context().holder();
+    }
+
+    /** A wait with a limit would sit out an outage that only a test can end, whereas one without fails at once. */
+    @Override
+    public AcquireOptions briefWait() {
+        return recoversFromOutages
+                ? AcquireOptions.within(client.context().requestTimeout())
+                : AcquireOptions.defaults();
+    }
+
+    @Override
+    public TimeSource time() {
+        return client.context().time();
+    }
+}

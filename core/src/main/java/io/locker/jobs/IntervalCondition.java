@@ -1,0 +1,105 @@
+package io.locker.jobs;
+
+import io.locker.api.Hold;
+import io.locker.api.LockInfo.AttachedValue;
+import io.locker.api.LockName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Lets all processes together keep a fixed rate or delay. A process uses one instance for all calls of its scheduler.
+ *
+ * <p>The process that ran last follows its own scheduler, so neither jitter nor a coarse clock costs a run. Any other
+ * process runs only if the record is a whole interval old. The record is {@code locker interval/1 TOKEN TIME}; the
+ * token makes it unique, and the writer's wall clock gives its age on a backend without a clock. A record is at least
+ * as old as this process has seen it, so a wrong clock cannot suppress the job for longer than an interval.
+ */
+public final class IntervalCondition implements RunCondition {
+    private static final String HEADER = JobRecordKind.INTERVAL.header();
+    private static final Pattern FORMAT = Pattern.compile(HEADER + "\\d+ (-?\\d{1,18})");
+
+    private final JobClient client;
+    private final JobRecord record;
+    private final Duration interval;
+    private final boolean countsFromEnd;
+    private volatile Seen seen = new Seen("", 0, false);
+    private volatile Duration untilDue = Duration.ZERO;
+
+    private record Seen(String text, long since, boolean own) {}
+
+    IntervalCondition(JobClient client, LockName job, Duration interval, boolean countsFromEnd) {
+        this.client = client;
+        this.interval = interval;
+        this.countsFromEnd = countsFromEnd;
+        record = new JobRecord(client, job, JobRecordKind.INTERVAL);
+    }
+
+    /** Returns how early the last check came, or zero if the run was due. */
+    public Duration untilDue() {
+        return untilDue;
+    }
+
+    @Override
+    public boolean isDue() {
+        return check(record.inspect().value());
+    }
+
+    @Override
+    public boolean claim() throws InterruptedException {
+        try (Hold hold = record.acquire()) {
+            boolean due = check(hold.attached());
+            if (due) {
+                write(hold);
+            }
+            return due;
+        }
+    }
+
+    @Override
+    public void runEnded() throws InterruptedException {
+        if (countsFromEnd) {
+            try (Hold hold = record.acquire()) {
+                write(hold);
+            }
+        }
+    }
+
+    private void write(Hold hold) {
+        String text = HEADER + hold.token() + " " + Instant.now().toEpochMilli();
+        long now = client.time().nanos();
+        record.write(hold, text, JobRecord.retention(interval));
+        seen = new Seen(text, now, true);
+    }
+
+    private boolean check(Optional<AttachedValue> stored) {
+        Duration left = stored.filter(value -> !value.text().isEmpty())
+                .map(this::remaining)
+                .orElse(Duration.ZERO);
+        untilDue = left;
+        return left.isZero();
+    }
+
+    private Duration remaining(AttachedValue value) {
+        Matcher fields = FORMAT.matcher(value.text());
+        if (!fields.matches()) {
+            throw record.foreignValue();
+        }
+        Seen last = seen;
+        if (!last.text.equals(value.text())) {
+            last = new Seen(value.text(), client.time().nanos(), false);
+            seen = last;
+        }
+        Duration recorded = client.backendHasClock()
+                ? value.age()
+                : Duration.between(Instant.ofEpochMilli(Long.parseLong(fields.group(1))), Instant.now());
+        Duration age = Collections.max(List.of(recorded, client.since(last.since)));
+        // A scheduler that was held up makes its missed calls in a burst, of which only the first is to run.
+        Duration required = last.own ? interval.dividedBy(2) : interval;
+        return age.compareTo(required) >= 0 ? Duration.ZERO : interval.minus(age);
+    }
+}

@@ -1,0 +1,218 @@
+package io.locker.jobs;
+
+import io.locker.api.AcquireOptions;
+import io.locker.api.DistributedJob;
+import io.locker.api.DistributedLock.LockedAction;
+import io.locker.api.DurationText;
+import io.locker.api.Hold;
+import io.locker.api.JobInfo;
+import io.locker.api.LockName;
+import io.locker.api.NotPermittedException;
+import io.locker.api.Waiting;
+import io.locker.spi.Capability;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** A job that is built on locks and their values. The command and the annotations also use its single steps. */
+public final class LockJob implements DistributedJob {
+    private final JobClient client;
+    private final LockName name;
+    private final AcquireOptions options;
+    private final JobHistoryStore history;
+
+    /**
+     * The work of a job, which may throw whatever an intercepted method throws.
+     *
+     * @param <X> what it throws
+     */
+    @FunctionalInterface
+    public interface Work<X extends Throwable> {
+        /** Does the work under the job's lock. */
+        void run(Hold hold) throws X;
+    }
+
+    /** Creates a job. No I/O. */
+    public LockJob(JobClient client, LockName name, AcquireOptions options) {
+        this.client = client;
+        this.name = name;
+        this.options = options;
+        history = new JobHistoryStore(client, name);
+    }
+
+    /** Returns the implementation of a job that a {@code Locker} has created. */
+    public static LockJob of(DistributedJob job) {
+        return (LockJob) job;
+    }
+
+    @Override
+    public LockName name() {
+        return name;
+    }
+
+    @Override
+    public LockJob withOptions(AcquireOptions other) {
+        return new LockJob(client, name, Objects.requireNonNull(other, "options"));
+    }
+
+    @Override
+    public <X extends Exception> void runNow(LockedAction<X> work) throws X, InterruptedException {
+        Objects.requireNonNull(work, "work");
+        requireSupport();
+        try (Hold hold = client.lock(name).acquire(options)) {
+            execution(hold, Optional::empty).run(work::run, hold::close);
+        }
+    }
+
+    @Override
+    public <X extends Exception> boolean runOncePer(Duration period, LockedAction<X> work)
+            throws X, InterruptedException {
+        Objects.requireNonNull(work, "work");
+        if (Objects.requireNonNull(period, "period").compareTo(Duration.ofMillis(1)) < 0
+                || period.compareTo(JobRecord.UNTIL_REPLACED) > 0) {
+            throw new IllegalArgumentException(
+                    "The period must be from 1 ms to ten years. period=" + DurationText.of(period));
+        }
+        requireSupport();
+        OncePer once = oncePer(period, client.time().nanos());
+        Optional<JobSchedule> schedule = period.compareTo(JobSchedule.SHORTEST_PERIOD) < 0
+                ? Optional.empty()
+                : Optional.of(JobSchedule.ofPeriod(period));
+        try (Hold hold = client.lock(name).acquire(options)) {
+            JobExecution execution = execution(hold, () -> schedule);
+            if (once.coveringSuccess(hold).isPresent()) {
+                schedule.ifPresent(current -> execution.attempt(() -> history.updateSchedule(current)));
+                return false;
+            }
+            Work<X> remembered = held -> {
+                long startedAt = client.time().nanos();
+                work.run(held);
+                once.recordSuccess(held, startedAt).ifPresent(execution::warn);
+            };
+            execution.run(remembered, hold::close);
+            return true;
+        }
+    }
+
+    @Override
+    public <X extends Exception> boolean runOnceFor(Instant tick, LockedAction<X> work) throws X, InterruptedException {
+        return runTick(onceFor(Objects.requireNonNull(tick, "tick"), tick), Optional::empty, work);
+    }
+
+    @Override
+    public <X extends Exception> boolean runOnceFor(Instant tick, Instant nextTick, LockedAction<X> work)
+            throws X, InterruptedException {
+        if (!Objects.requireNonNull(tick, "tick").isBefore(Objects.requireNonNull(nextTick, "nextTick"))) {
+            throw new IllegalArgumentException(
+                    "The next tick must be after this one. tick=" + tick + " nextTick=" + nextTick);
+        }
+        return runTick(
+                onceFor(tick, nextTick), () -> Optional.of(JobSchedule.dueIn(Duration.between(tick, nextTick))), work);
+    }
+
+    /** A program that ends after this call would never watch a dead holder for a whole lease. */
+    private <X extends Exception> boolean runTick(
+            RunCondition tick, Supplier<Optional<JobSchedule>> schedule, LockedAction<X> work)
+            throws X, InterruptedException {
+        Work<X> body = Objects.requireNonNull(work, "work")::run;
+        return runIf(tick, schedule, body)
+                || (tick.isDue() && client.expireDeadSessions(name) && runIf(tick, schedule, body));
+    }
+
+    /**
+     * Runs the work if it is due and the lock is free, and returns whether it did. Does not wait for the lock.
+     *
+     * @param schedule says when the job is due again, counted from the moment at which it is asked; empty to keep the
+     *     recorded schedule
+     */
+    public <X extends Throwable> boolean runIf(
+            RunCondition condition, Supplier<Optional<JobSchedule>> schedule, Work<X> work)
+            throws X, InterruptedException {
+        requireSupport();
+        if (!condition.isDue()) {
+            return false;
+        }
+        AcquireOptions atOnce = options.waitAtMost(Duration.ZERO).waiting(Waiting.queue());
+        try (Hold hold = client.lock(name).tryAcquire(atOnce).orElse(null)) {
+            if (hold == null || !condition.claim()) {
+                return false;
+            }
+            JobExecution execution = execution(hold, schedule);
+            execution.run(work, () -> endAndRelease(condition, execution, hold));
+            return true;
+        }
+    }
+
+    private static void endAndRelease(RunCondition condition, JobExecution execution, Hold hold) {
+        if (hold.isValid()) {
+            execution.attempt(condition::runEnded);
+        }
+        hold.close();
+    }
+
+    /** Runs and records work under a hold of the job's lock that the caller has acquired, and will release. */
+    public <X extends Throwable> void runUnder(Hold hold, Supplier<Optional<JobSchedule>> schedule, Work<X> work)
+            throws X {
+        execution(hold, schedule).run(work, () -> {});
+    }
+
+    private JobExecution execution(Hold hold, Supplier<Optional<JobSchedule>> schedule) {
+        return new JobExecution(client, newRun(schedule), hold);
+    }
+
+    /** Returns the recorder of one run. No I/O. */
+    public RecordedRun newRun(Supplier<Optional<JobSchedule>> schedule) {
+        return new RecordedRun(client, history, schedule);
+    }
+
+    /** Returns the rule for a run that was requested at the given time on the client's clock. No I/O. */
+    public OncePer oncePer(Duration period, long requestedAt) {
+        return new OncePer(client, period, requestedAt);
+    }
+
+    /** Returns the condition for one tick; {@code next} is the same tick if no later one is known. No I/O. */
+    public RunCondition onceFor(Instant tick, Instant next) {
+        return new TickCondition(new JobRecord(client, name, JobRecordKind.TICKS), tick, next);
+    }
+
+    /** Returns the condition for a fixed rate, or for a fixed delay if the interval counts from a run's end. No I/O. */
+    public IntervalCondition every(Duration interval, boolean countsFromEnd) {
+        return new IntervalCondition(client, name, interval, countsFromEnd);
+    }
+
+    public JobHistoryStore history() {
+        return history;
+    }
+
+    /** Returns whether the backend can keep a value with a free lock. */
+    public boolean isSupported() {
+        return client.backendHasClock() || client.capabilities().has(Capability.FIFO);
+    }
+
+    /** Throws a {@link NotPermittedException} unless the backend supports jobs. */
+    public void requireSupport() {
+        if (!isSupported()) {
+            throw new NotPermittedException(
+                    "A job needs a backend that can store a value with a lock. name=" + name, null);
+        }
+    }
+
+    @Override
+    public JobInfo inspect() {
+        return history.read().info();
+    }
+
+    @Override
+    public boolean forget() throws InterruptedException {
+        new JobRecord(client, name, JobRecordKind.TICKS).deleteIfPresent();
+        new JobRecord(client, name, JobRecordKind.INTERVAL).deleteIfPresent();
+        return history.delete();
+    }
+
+    @Override
+    public String toString() {
+        return "DistributedJob[name=" + name + "]";
+    }
+}

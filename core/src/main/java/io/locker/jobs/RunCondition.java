@@ -1,0 +1,14 @@
+package io.locker.jobs;
+
+/** Decides whether a scheduled call runs the job. Failures of the backend reach the caller. */
+public interface RunCondition {
+
+    /** Returns whether the run seems due. Takes no lock, so a caller that skips cannot make another one skip. */
+    boolean isDue();
+
+    /** Checks again and, if the run is due, records that it has started. The caller holds the job's lock. */
+    boolean claim() throws InterruptedException;
+
+    /** Called after a claimed run has ended, if it still holds the job's lock. */
+    default void runEnded() throws InterruptedException {}
+}

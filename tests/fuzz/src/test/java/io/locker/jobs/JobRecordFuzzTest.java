@@ -1,0 +1,33 @@
+package io.locker.jobs;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.locker.fuzz.RefusalChecks;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What anybody may have attached to the locks that store a job's records. */
+class JobRecordFuzzTest {
+    static Stream<byte[]> values() {
+        return Stream.of(
+                        "locker ticks/1 10,30,40 -60,60,70",
+                        "locker ticks/1 9999999999999999999,1,1",
+                        "locker runs/1 job\n1 2 3 1 5 a\nexception a.B\nschedule 6 12\nstarted 1 2 7 b")
+                .map(text -> text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @MethodSource("values")
+    @FuzzTest
+    void areReadOrIgnored(byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        StartedTicks.decode(text)
+                .map(StartedTicks::encode)
+                .ifPresent(ticks -> RefusalChecks.checkSame(
+                        Optional.of(ticks), StartedTicks.decode(ticks).map(StartedTicks::encode)));
+        JobHistory.decode(text)
+                .map(JobHistory::encode)
+                .ifPresent(runs -> RefusalChecks.checkSame(
+                        Optional.of(runs), JobHistory.decode(runs).map(JobHistory::encode)));
+    }
+}
