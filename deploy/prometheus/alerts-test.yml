@@ -1,6 +1,6 @@
 # promtool test rules deploy/prometheus/alerts-test.yml
 # With one scrape a minute, each alert is silent at minute 20 and fires at minute 45.
-rule_files: [alerts.yml]
+rule_files: [alerts.yml, job-alerts.yml]
 evaluation_interval: 1m
 tests:
   - interval: 1m
@@ -155,3 +155,24 @@ tests:
           - exp_labels: {job: locker, severity: critical}
             exp_annotations:
               summary: The leader will soon refuse new locks. Increase the heap on all nodes.
+  - interval: 1m
+    input_series:
+      - {series: 'locker_job_state{job="shop",instance="a",lock="export",state="died"}', values: 0x20 1x39}
+      - {series: 'locker_job_state{job="shop",instance="b",lock="export",state="died"}', values: 0x20 1x39}
+      - {series: 'locker_job_state{job="shop",instance="a",lock="report",state="failed"}', values: 0x20 1x39}
+      - {series: 'locker_job_state{job="shop",instance="a",lock="sync",state="overdue"}', values: 0x20 1x39}
+      - {series: 'locker_job_state{job="shop",instance="a",lock="new",state="unknown"}', values: 0x20 1x39}
+    alert_rule_test:
+      - {alertname: LockerJobNeedsAttention, eval_time: 20m, exp_alerts: []}
+      - alertname: LockerJobNeedsAttention
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: shop, lock: export, severity: warning}
+            exp_annotations:
+              summary: The job export is overdue, has failed or has died. locker jobs shows its runs.
+          - exp_labels: {job: shop, lock: report, severity: warning}
+            exp_annotations:
+              summary: The job report is overdue, has failed or has died. locker jobs shows its runs.
+          - exp_labels: {job: shop, lock: sync, severity: warning}
+            exp_annotations:
+              summary: The job sync is overdue, has failed or has died. locker jobs shows its runs.

@@ -1,0 +1,54 @@
+package io.locker.micrometer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.locker.Locker;
+import io.locker.api.DistributedJob;
+import io.locker.api.Hold;
+import io.locker.testkit.Await;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MockClock;
+import io.micrometer.core.instrument.simple.SimpleConfig;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class JobMetricsTest {
+    private final MockClock clock = new MockClock();
+    private final MeterRegistry registry = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
+
+    private void awaitState(String state, Double value) {
+        Gauge gauge = registry.get("locker.job.state")
+                .tags("lock", "report", "state", state)
+                .gauge();
+        Await.until(state + " is " + value, () -> {
+            clock.addSeconds(5);
+            return value.equals(gauge.value());
+        });
+    }
+
+    @Test
+    void theGaugesFollowTheRecordedState() throws InterruptedException {
+        try (Locker locker = Locker.open("memory:" + UUID.randomUUID())) {
+            DistributedJob job = locker.job("report");
+            new JobMetrics(registry).watch(job);
+            awaitState("unknown", 1.0);
+
+            assertThatThrownBy(() -> job.runNow(hold -> {
+                        throw new ArithmeticException();
+                    }))
+                    .isInstanceOf(ArithmeticException.class);
+            awaitState("failed", 1.0);
+            assertThat(registry.get("locker.job.failure").gauge().getId().getTag("exception"))
+                    .isEqualTo("java.lang.ArithmeticException");
+
+            job.runNow(Hold::check);
+            awaitState("failed", 0.0);
+            assertThat(registry.find("locker.job.failure").gauges()).isEmpty();
+            assertThat(registry.get("locker.job.success.age").gauge().value()).isBetween(0.0, 600.0);
+        }
+        awaitState("failed", Double.NaN);
+    }
+}
