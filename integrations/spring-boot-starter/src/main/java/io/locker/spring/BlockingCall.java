@@ -195,7 +195,10 @@ final class BlockingCall {
                 locks.entered().forEach(TransactionHoldBinder::join);
             }
             call.setUserAttribute(ATTRIBUTE, this);
-            result = method.proceed(call, holds());
+            JobMethod job = method.job();
+            result = job != null && locks.acquiredAny()
+                    ? job.runUnder(holds().get(0), () -> method.proceed(call, holds()))
+                    : method.proceed(call, holds());
             if (result instanceof CompletionStage<?> work
                     && !work.toCompletableFuture().isDone()) {
                 return holdUntilDone(work.toCompletableFuture());

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holds that threads have acquired through {@link Locked}. Inject this bean where a method cannot have a parameter
- * for its hold, such as one that is {@code @Scheduled}.
+ * The holds that threads have acquired through {@link Locked} or {@link LockedJob}. Inject this bean where a method
+ * cannot have a parameter for its hold, such as one that is {@code @Scheduled}.
  */
 public final class CurrentHolds {
     private final Map<Thread, List<ReentrantHold>> holds = new ConcurrentHashMap<>();
@@ -55,9 +55,23 @@ public final class CurrentHolds {
 
     /** Acquires a hold for this thread. */
     ReentrantHold acquire(LockRequest request) throws InterruptedException {
+        return add(DeadlockWatch.acquire(request, ofThisThread()), request.permits());
+    }
+
+    /** Runs a body that can enter a hold which the caller has acquired, and will release. */
+    @Nullable
+    Object lend(Hold hold, JobMethod.Body body) throws Throwable {
+        ReentrantHold held = add(hold, 0);
+        try {
+            return body.run();
+        } finally {
+            remove(Thread.currentThread(), held);
+        }
+    }
+
+    private ReentrantHold add(Hold hold, int permits) {
         Thread thread = Thread.currentThread();
-        Hold hold = DeadlockWatch.acquire(request, ofThisThread());
-        ReentrantHold held = new ReentrantHold(hold, request.permits(), left -> remove(thread, left));
+        ReentrantHold held = new ReentrantHold(hold, permits, left -> remove(thread, left));
         holds.merge(
                 thread,
                 List.of(held),

@@ -8,6 +8,7 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.spring.jpa.EntityRules;
+import java.lang.System.Logger.Level;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -44,6 +45,7 @@ final class LockedMethod {
     private final MethodWarnings warnings;
     private final HandlerSignature handler;
     private final boolean transactional;
+    private final @Nullable JobMethod job;
 
     /** Throws an {@link IllegalStateException} that names the method if the annotation cannot work there. */
     LockedMethod(
@@ -86,14 +88,32 @@ final class LockedMethod {
             Set<Integer> nameParameters = new TreeSet<>();
             names.forEach(name -> nameParameters.addAll(name.usedPositions()));
             handler = new HandlerSignature(method, beanClass, nameParameters, warnings);
+            String jobName = environment.resolveRequiredPlaceholders(locked.value());
+            job = isJob(method) ? new JobMethod(method, beanClass, options.nameTemplate(jobName), beans) : null;
+            hintAtLockedJob();
         } catch (RuntimeException e) {
             throw refusal(method, String.valueOf(e.getMessage()), e);
         }
     }
 
+    private static boolean isJob(Method method) {
+        return AnnotatedElementUtils.hasAnnotation(method, LockedJob.class);
+    }
+
+    private void hintAtLockedJob() {
+        if (job == null && releasesAtOnce() && !JobTimetable.schedulesOf(method).isEmpty()) {
+            System.getLogger(Locked.class.getName())
+                    .log(
+                            Level.INFO,
+                            "@Locked prevents overlaps, but each instance may still run the same tick; use @LockedJob"
+                                    + " to run it once. method=" + ClassUtils.getQualifiedMethodName(method));
+        }
+    }
+
     static IllegalStateException refusal(Method method, String why, @Nullable Throwable cause) {
         return new IllegalStateException(
-                "@Locked cannot be applied to this method. method=" + ClassUtils.getQualifiedMethodName(method)
+                (isJob(method) ? "@LockedJob" : "@Locked") + " cannot be applied to this method. method="
+                        + ClassUtils.getQualifiedMethodName(method)
                         + " why="
                         + why,
                 cause);
@@ -163,7 +183,7 @@ final class LockedMethod {
         return found;
     }
 
-    private static void require(boolean condition, String otherwise) {
+    static void require(boolean condition, String otherwise) {
         if (!condition) {
             throw new IllegalArgumentException(otherwise);
         }
@@ -171,6 +191,12 @@ final class LockedMethod {
 
     ReturnKind returnKind() {
         return returnKind;
+    }
+
+    /** Returns the job of a {@link LockedJob} method, or null. */
+    @Nullable
+    JobMethod job() {
+        return job;
     }
 
     Locked annotation() {
@@ -211,7 +237,7 @@ final class LockedMethod {
      * because a later one could be skipped, or would wait for the {@code holdAtLeast} of the first.
      */
     boolean acquiresPerAttempt() {
-        return locked.onBusy() == OnBusy.THROW && releasesAtOnce();
+        return locked.onBusy() == OnBusy.THROW && releasesAtOnce() && job == null;
     }
 
     /** Returns the locks of one call, sorted by name so that two calls cannot deadlock. */

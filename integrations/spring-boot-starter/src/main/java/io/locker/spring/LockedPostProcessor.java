@@ -1,11 +1,14 @@
 package io.locker.spring;
 
 import io.locker.Locker;
+import io.locker.api.DistributedJob;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -32,8 +35,9 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Implements {@link Locked}: checks each annotation when its bean is created, and adds the advice to the bean's proxy.
- * The starter registers it. The advice runs inside {@code @Async} and {@code @Retryable}, and outside a transaction.
+ * Implements {@link Locked} and {@link LockedJob}: checks each annotation when its bean is created, and adds the advice
+ * to the bean's proxy. The starter registers it. The advice runs inside {@code @Async} and {@code @Retryable}, and
+ * outside a transaction.
  */
 @SuppressWarnings("serial") // serializable only by inheritance
 public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
@@ -47,6 +51,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private final transient Map<MethodClassKey, LockedMethod> methods = new ConcurrentHashMap<>();
     private final transient Map<MethodClassKey, LockedMethod> implementations = new ConcurrentHashMap<>();
     private final transient EarlyHolds earlyHolds = new EarlyHolds();
+    private final transient ScheduledJobs jobs = new ScheduledJobs();
     private final transient Map<String, Object> earlyProxies = new ConcurrentHashMap<>();
     private final transient Advisor locking = advisorOf(call -> invoke(call, false));
     private final transient PoolDeadlocks poolDeadlocks = BlockingCall.newPoolDeadlocks();
@@ -124,10 +129,22 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         return bean;
     }
 
-    /** Creates the guard's table if a method needs it. The database migrations have run by now. */
+    /**
+     * Creates the guard's table if a method needs it, and prepares the jobs. The database migrations have run by now.
+     */
     @Override
     public void afterSingletonsInstantiated() {
         guardTables.start();
+        jobs.start(beans);
+    }
+
+    /**
+     * Reports the jobs of all {@link LockedJob} methods, including those of beans that are created later.
+     *
+     * @param listener receives each job at least once
+     */
+    public void forEachJob(Consumer<DistributedJob> listener) {
+        jobs.forEach(method -> listener.accept(method.job()));
     }
 
     private static void forEachLockedMethod(Class<?> beanClass, ReflectionUtils.MethodCallback action) {
@@ -146,6 +163,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
         if (result instanceof Advised proxy && proxy.indexOf(locking) >= 0) {
             Class<?> beanClass = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
             forEachLockedMethod(beanClass, method -> {
+                Optional.ofNullable(parsed(method, beanClass).job()).ifPresent(jobs::add);
                 if (parsed(method, beanClass).annotation().guard()) {
                     guardTables.add(method, beanClass);
                 }
@@ -213,6 +231,11 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
                 call.getMethod(), ClassUtils.getUserClass(Objects.requireNonNullElse(call.getThis(), call.getProxy())));
         if (method.acquiresPerAttempt() != insideRetry) {
             return call.proceed();
+        }
+        JobMethod job = method.job();
+        if (job != null) {
+            return jobs.call(
+                    job, holds.obtain(), () -> blockingCall(method, call).run());
         }
         return switch (method.returnKind()) {
             case VALUE -> blockingCall(method, call).run();

@@ -1,8 +1,13 @@
 package io.locker.spring.boot;
 
 import io.locker.Locker;
+import io.locker.api.JobInfo;
 import io.locker.api.LockInfo;
 import io.locker.api.LockName;
+import io.locker.jobs.JobHistory;
+import io.locker.jobs.JobReader;
+import io.locker.spi.Capability;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +20,9 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.lang.Nullable;
 
 /**
- * The actuator endpoint {@code locks}, which shows the holders and waiters of all processes. Names are parameters and
- * not path segments, since they may contain slashes. Boot 3 recognizes an optional parameter only by Spring's own
- * {@link Nullable}.
+ * The actuator endpoint {@code locks}, which shows the holders and waiters of all processes, and their jobs. Names are
+ * parameters and not path segments, since they may contain slashes. Boot 3 recognizes an optional parameter only by
+ * Spring's own {@link Nullable}.
  */
 @Endpoint(id = "locks", defaultAccess = Access.READ_ONLY)
 public final class LocksEndpoint {
@@ -29,16 +34,25 @@ public final class LocksEndpoint {
         this.locker = locker;
     }
 
-    /** Lists up to 100 locks. A full page includes {@code next}; pass it as {@code after} to get the following page. */
+    /**
+     * Lists up to 100 locks, and the jobs whose histories are among them. A full page includes {@code next}; pass it as
+     * {@code after} to get the following page.
+     */
     @ReadOperation
     public Map<String, Object> locks(@Nullable String prefix, @Nullable String after) {
         List<LockName> names = locker.names(Objects.toString(prefix, ""), Objects.toString(after, ""), PAGE);
         Map<String, Object> page = new LinkedHashMap<>();
-        page.put(
-                "locks",
-                names.stream()
-                        .map(name -> describe(locker.lock(name.value()).inspect()))
-                        .toList());
+        List<LockInfo> locks =
+                names.stream().map(name -> locker.lock(name.value()).inspect()).toList();
+        page.put("locks", locks.stream().map(LocksEndpoint::describe).toList());
+        JobReader reader = new JobReader(locker::statusOf, locker.capabilities().has(Capability.STORE_TIME));
+        List<Map<String, Object>> jobs = reader.historiesIn(locks).values().stream()
+                .sorted(Comparator.comparing(JobHistory::job))
+                .map(history -> job(history.info()))
+                .toList();
+        if (!jobs.isEmpty()) {
+            page.put("jobs", jobs);
+        }
         if (names.size() == PAGE) {
             page.put("next", names.get(PAGE - 1).value());
         }
@@ -64,6 +78,24 @@ public final class LocksEndpoint {
                 lock.waiters().stream()
                         .map(waiter -> claim(waiter.holder(), waiter.purpose(), waiter.share()))
                         .toList());
+        return fields;
+    }
+
+    private static Map<String, Object> job(JobInfo job) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", job.name().value());
+        fields.put("state", job.state().label());
+        fields.put("runs", job.runs().stream().map(LocksEndpoint::run).toList());
+        return fields;
+    }
+
+    private static Map<String, Object> run(JobInfo.Run run) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("holder", run.holder());
+        fields.put("state", run.state().label());
+        fields.put("startedAt", run.startedAt().toString());
+        fields.put("durationMillis", run.duration().toMillis());
+        run.failure().ifPresent(failure -> fields.put("failure", failure));
         return fields;
     }
 

@@ -2,8 +2,10 @@ package io.locker.spring.boot;
 
 import io.locker.Locker;
 import io.locker.api.LockObserver;
+import io.locker.micrometer.JobMetrics;
 import io.locker.micrometer.LockMetrics;
 import io.locker.micrometer.LockObservations;
+import io.locker.spring.LockedPostProcessor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.ObservationRegistry;
 import java.util.List;
@@ -24,6 +26,17 @@ final class MetricsAndTracingConfiguration {
     @ConditionalOnMissingBean(LockMetrics.class)
     SmartInitializingSingleton lockerMetrics(List<Locker> lockers, ObjectProvider<MeterRegistry> registries) {
         return () -> registries.ifUnique(registry -> observe(lockers, new LockMetrics(registry)));
+    }
+
+    @Bean
+    SmartInitializingSingleton lockerJobMetrics(
+            List<LockedPostProcessor> processors,
+            ObjectProvider<JobMetrics> own,
+            ObjectProvider<MeterRegistry> registries) {
+        return () -> registries.ifUnique(registry -> {
+            JobMetrics metrics = own.getIfUnique(() -> new JobMetrics(registry));
+            processors.forEach(processor -> processor.forEachJob(metrics::watch));
+        });
     }
 
     @Bean

@@ -11,13 +11,16 @@ import io.locker.api.ClaimObserver;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockObserver;
+import io.locker.spring.LockedJob;
 import io.locker.test.TestLocker;
 import io.locker.test.TestLockerConfiguration;
+import io.locker.testkit.Await;
 import io.locker.testkit.server.MariaDbLaunchConfig;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
@@ -49,6 +52,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.annotation.Scheduled;
 
 @Tag("ci")
 class LockerAutoConfigurationTest {
@@ -206,6 +210,36 @@ class LockerAutoConfigurationTest {
                             .isInstanceOf(InvalidEndpointRequestException.class);
                     endpoint.breakLock("a/200", "stuck");
                     assertThat(locks.isLocked("a/200")).isFalse();
+                });
+    }
+
+    public static class Failing {
+        @Scheduled(cron = "@yearly")
+        @LockedJob("report")
+        public void run() {
+            throw new ArithmeticException();
+        }
+    }
+
+    @Test
+    void aFailedJobIsVisibleAndLeavesTheApplicationHealthy() {
+        runner.withUserConfiguration(TestLockerConfiguration.class, Failing.class)
+                .withBean(SimpleMeterRegistry.class)
+                .withPropertyValues("management.endpoints.web.exposure.include=locks")
+                .run(context -> {
+                    assertThatThrownBy(context.getBean(Failing.class)::run).isInstanceOf(ArithmeticException.class);
+                    assertThat(context.getBean(LocksEndpoint.class)
+                                    .locks(null, null)
+                                    .get("jobs"))
+                            .asString()
+                            .contains("name=report, state=failed", "failure=java.lang.ArithmeticException");
+                    Gauge failed = context.getBean(MeterRegistry.class)
+                            .get("locker.job.state")
+                            .tag("state", "failed")
+                            .gauge();
+                    Await.until("the gauge shows the failure", () -> failed.value() == 1);
+                    assertThat(context.getBean(HealthIndicator.class).health().getStatus())
+                            .isEqualTo(Status.UP);
                 });
     }
 

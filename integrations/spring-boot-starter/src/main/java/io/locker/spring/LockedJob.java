@@ -1,0 +1,52 @@
+package io.locker.spring;
+
+import io.locker.api.DistributedJob;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.springframework.core.annotation.AliasFor;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/**
+ * Runs a {@link Scheduled} method in only one instance of the application, and records its runs as those of a
+ * {@link DistributedJob}.
+ *
+ * <ul>
+ *   <li>With {@code cron}, each tick starts at most once, even if the clocks differ or the run fails.
+ *   <li>With {@code fixedRate} or {@code fixedDelay}, all instances together keep the interval.
+ *   <li>Runs never overlap. A scheduled call that finds the job running or done returns at once. If the backend cannot
+ *       be reached, it throws, and the scheduler's error handler gets the exception.
+ *   <li>Any other call through the bean's proxy waits for the lock, runs, and uses up no tick.
+ * </ul>
+ *
+ * <p>Transactions and a lost lock are treated as with {@link Locked}, and {@link CurrentHolds} returns the hold. The
+ * method must finish its work before it returns, so it must not be {@code @Async} or reactive.
+ */
+@Documented
+@Locked
+@Retention(RetentionPolicy.RUNTIME)
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+public @interface LockedJob {
+
+    /** {@return the name of the job and of its lock, which may contain placeholders but no expressions} */
+    @AliasFor(annotation = Locked.class)
+    String value();
+
+    /** {@return whether the database checks the fencing token at the start of the method's JPA or JDBC transaction} */
+    @AliasFor(annotation = Locked.class)
+    boolean guard() default false;
+
+    /** {@return whether the loss of the hold interrupts the thread that runs the method} */
+    @AliasFor(annotation = Locked.class)
+    boolean interruptOnLoss() default false;
+
+    /** {@return the time after which the hold is lost; by default, unlimited} */
+    @AliasFor(annotation = Locked.class)
+    String maxHold() default "";
+
+    /** {@return how long a direct call waits for the lock; by default {@code locker.wait-time}} */
+    @AliasFor(annotation = Locked.class)
+    String waitTime() default "";
+}
