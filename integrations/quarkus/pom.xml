@@ -27,6 +27,7 @@
     <narayana.version>7.3.3.Final</narayana.version>
 
     <osgi-versioning.version>1.1.2</osgi-versioning.version>
+    <quarkus.version>3.33.2</quarkus.version>
   </properties>
 
   <dependencies>
@@ -53,6 +54,19 @@
       <artifactId>microprofile-config-api</artifactId>
       <version>${microprofile-config.version}</version>
       <scope>provided</scope>
+    </dependency>
+    <!-- Only for @LockedJob. -->
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-scheduler-api</artifactId>
+      <version>${quarkus.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Not "provided", because Quarkus warns of an annotation that it cannot find. The API alone starts nothing. -->
     <dependency>

@@ -17,6 +17,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +50,20 @@ final class LockedInterceptor {
         LockedMethod method = methods.computeIfAbsent(
                 call.getMethod(),
                 called -> new LockedMethod(called, call.getInterceptorBinding(Locked.class), settings.waitTime()));
+        refuseEventLoop(method);
+        return run(call, method, call::proceed);
+    }
+
+    static void refuseEventLoop(LockedMethod method) {
         if (Thread.currentThread().getName().startsWith(EVENT_LOOP_PREFIX)) {
             throw new IllegalStateException(
                     "A @Locked method would block the event loop; add @Blocking to its caller. method=" + method);
         }
+    }
+
+    /** Runs the rest of a call under the method's lock. */
+    @Nullable
+    Object run(InvocationContext call, LockedMethod method, Callable<@Nullable Object> rest) throws Exception {
         LockName name = method.lockName(call.getParameters());
         boolean joins = transaction.isActive() && !runsOutsideCallersTransaction(call);
         CountedHold hold;
@@ -64,7 +75,7 @@ final class LockedInterceptor {
             }
             throw busy;
         }
-        return runAndLeave(call, method, hold, joins);
+        return runAndLeave(rest, method, hold, joins);
     }
 
     private static boolean runsOutsideCallersTransaction(InvocationContext call) {
@@ -102,8 +113,8 @@ final class LockedInterceptor {
         }
     }
 
-    private @Nullable Object runAndLeave(InvocationContext call, LockedMethod method, CountedHold hold, boolean joins)
-            throws Exception {
+    private @Nullable Object runAndLeave(
+            Callable<@Nullable Object> rest, LockedMethod method, CountedHold hold, boolean joins) throws Exception {
         Object result = null;
         Exception failure = null;
         LossCheck check;
@@ -113,7 +124,7 @@ final class LockedInterceptor {
                 transaction.join(hold);
             }
             hold.check();
-            result = call.proceed();
+            result = rest.call();
             method.checkResult(result);
         } catch (Exception e) {
             failure = e;

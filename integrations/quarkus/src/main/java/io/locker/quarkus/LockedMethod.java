@@ -77,6 +77,10 @@ final class LockedMethod {
         return locked;
     }
 
+    AcquireOptions options() {
+        return options;
+    }
+
     LockName lockName(@Nullable Object[] arguments) {
         return name.expand(arguments);
     }

@@ -18,16 +18,20 @@ import jakarta.enterprise.inject.spi.CDI;
 import jakarta.enterprise.inject.spi.EventContext;
 import jakarta.enterprise.lang.model.declarations.ClassInfo;
 import jakarta.inject.Singleton;
+import jakarta.interceptor.Interceptor;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs while the application is built: validates {@link Locked} methods, and adds the {@link Locker} bean unless the
- * application has its own. Public only for the container.
+ * Runs while the application is built: validates {@link Locked} and {@link LockedJob} methods, and adds the
+ * {@link Locker} bean unless the application has its own. Public only for the container.
  */
 public final class LockerExtension implements BuildCompatibleExtension {
+    private final Map<String, Method> jobs = new HashMap<>();
     private boolean applicationHasLocker;
 
     /** Creates the extension. Called by {@link java.util.ServiceLoader}. */
@@ -39,11 +43,16 @@ public final class LockerExtension implements BuildCompatibleExtension {
      * @param type a class that uses the annotation
      * @param messages the container's list of problems
      */
-    @Enhancement(types = Object.class, withSubtypes = true, withAnnotations = Locked.class)
+    @Enhancement(
+            types = Object.class,
+            withSubtypes = true,
+            withAnnotations = {Locked.class, LockedJob.class})
     public void validate(ClassInfo type, Messages messages) {
         try {
-            problemsOf(Class.forName(type.name(), false, Thread.currentThread().getContextClassLoader()))
-                    .forEach(messages::error);
+            Class<?> loaded =
+                    Class.forName(type.name(), false, Thread.currentThread().getContextClassLoader());
+            problemsOf(loaded).forEach(messages::error);
+            jobProblemsOf(loaded).forEach(messages::error);
         } catch (ClassNotFoundException | LinkageError notLoadableYet) {
             // The interceptor makes the same checks at the first call.
         }
@@ -62,6 +71,29 @@ public final class LockerExtension implements BuildCompatibleExtension {
                 } catch (IllegalArgumentException e) {
                     problems.add(String.valueOf(e.getMessage()));
                 }
+            }
+        }
+        return problems;
+    }
+
+    List<String> jobProblemsOf(Class<?> type) {
+        List<String> problems = new ArrayList<>();
+        if (type.isAnnotationPresent(LockedJob.class) && !type.isAnnotationPresent(Interceptor.class)) {
+            problems.add("@LockedJob cannot be applied to a class; annotate the method. type=" + type.getName());
+        }
+        for (Method method : type.getDeclaredMethods()) {
+            LockedJob job = method.getAnnotation(LockedJob.class);
+            if (job == null || method.isSynthetic()) {
+                continue;
+            }
+            Method first = jobs.computeIfAbsent(job.value(), name -> method);
+            if (!first.equals(method)) {
+                problems.add("Two methods have the same job name. method=" + method + " other=" + first);
+            }
+            try {
+                JobMethod unused = new JobMethod(method, job, Optional.empty());
+            } catch (IllegalArgumentException e) {
+                problems.add(String.valueOf(e.getMessage()));
             }
         }
         return problems;

@@ -18,12 +18,15 @@ final class Calls {
     final CurrentHolds holds = new CurrentHolds();
     private final TransactionHolds transactions = new TransactionHolds(holds, Narayana.REGISTRY);
     private final LockedInterceptor interceptor;
+    private final LockedJobInterceptor jobs;
     private final Class<?> bean;
 
     Calls(Class<?> bean, Locker locker, Map<String, String> properties) {
         this.bean = bean;
         Settings settings = new Settings(name -> Optional.ofNullable(properties.get(name)));
         interceptor = new LockedInterceptor(() -> locker, settings, holds, transactions);
+        jobs = new LockedJobInterceptor(
+                () -> locker, settings, holds, transactions, new LockedJobInterceptor.Methods());
     }
 
     static Method method(Class<?> bean, String name) {
@@ -35,9 +38,9 @@ final class Calls {
 
     /** Runs a body with the signature and the annotations of the named method. */
     @Nullable
-    Object call(String name, Callable<?> body, Object... arguments) throws Exception {
+    Object call(String name, Callable<?> body, @Nullable Object... arguments) throws Exception {
         Method method = method(bean, name);
-        return interceptor.intercept((InvocationContext) Proxy.newProxyInstance(
+        InvocationContext call = (InvocationContext) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {InvocationContext.class},
                 (proxy, called, args) -> switch (called.getName()) {
@@ -47,7 +50,8 @@ final class Calls {
                         method.getAnnotation(((Class<?>) args[0]).asSubclass(Annotation.class));
                     case "proceed" -> proceed(method.getAnnotation(Transactional.class), body);
                     default -> throw new UnsupportedOperationException(called.getName());
-                }));
+                });
+        return method.isAnnotationPresent(LockedJob.class) ? jobs.intercept(call) : interceptor.intercept(call);
     }
 
     private Object proceed(Transactional transactional, Callable<?> body) throws Exception {

@@ -1,0 +1,130 @@
+package io.locker.quarkus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.locker.api.JobState;
+import io.locker.api.LockLostException;
+import io.locker.test.TestLocker;
+import io.quarkus.scheduler.Scheduled;
+import io.quarkus.scheduler.ScheduledExecution;
+import io.quarkus.scheduler.Trigger;
+import jakarta.transaction.RollbackException;
+import jakarta.transaction.Transactional;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Two instances share a job. */
+class LockedJobTest {
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    @AutoClose
+    private final TestLocker locks = new TestLocker();
+
+    private final Calls first = new Calls(Jobs.class, locks.locker(), Map.of());
+    private final Calls second = new Calls(Jobs.class, locks.locker(), Map.of());
+    private final AtomicInteger runs = new AtomicInteger();
+
+    interface Reports {
+        void sendAll();
+    }
+
+    record Jobs(Reports reports) {
+        // region quarkus-job
+        @Scheduled(cron = "0 0 3 * * ?")
+        @LockedJob("nightly-report")
+        void report(ScheduledExecution execution) {
+            reports.sendAll();
+        }
+        // endregion
+
+        @Scheduled(every = "1h")
+        @LockedJob("poll")
+        @Transactional
+        void poll(ScheduledExecution execution) {}
+    }
+
+    private static Object execution(String method, long hour) {
+        Instant tick = Instant.EPOCH.plus(HOUR.multipliedBy(hour));
+        return Proxy.newProxyInstance(
+                LockedJobTest.class.getClassLoader(),
+                new Class<?>[] {ScheduledExecution.class, Trigger.class},
+                (proxy, called, arguments) -> switch (called.getName()) {
+                    case "getTrigger" -> proxy;
+                    case "getMethodDescription" -> Jobs.class.getName() + "#" + method;
+                    case "getScheduledFireTime", "getPreviousFireTime" -> tick;
+                    case "getNextFireTime" -> tick.plus(HOUR);
+                    default -> throw new UnsupportedOperationException(called.getName());
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"report", "poll"})
+    void twoInstancesRunOnceAnHour(String method) throws Exception {
+        for (int hour = 0; hour < 4; hour++) {
+            for (Calls instance : hour < 2 ? List.of(first, second) : List.of(second, first)) {
+                instance.call(method, runs::incrementAndGet, execution(method, hour));
+            }
+            locks.advance(HOUR);
+        }
+        assertThat(runs).hasValue(4);
+    }
+
+    @Test
+    void aDirectCallHoldsTheLockAndUsesUpNoTick() throws Exception {
+        for (Object argument : Arrays.asList(null, execution("poll", 0), execution("report", 0))) {
+            first.call("report", () -> first.holds.get("nightly-report"), argument);
+        }
+        assertThat(locks.locker().job("nightly-report").inspect().runs())
+                .hasSize(3)
+                .allMatch(run -> run.state() == JobState.SUCCEEDED);
+        assertThat(locks.isLocked("nightly-report")).isFalse();
+    }
+
+    @Test
+    void aLostLockRollsBackAndIsRecorded() {
+        Callable<?> breaking = () -> locks.locker().lock("poll").breakHolds("stuck");
+        assertThatThrownBy(() -> first.call("poll", breaking, execution("poll", 0)))
+                .isInstanceOf(LockLostException.class)
+                .hasCauseInstanceOf(RollbackException.class);
+        assertThat(locks.locker().job("poll").inspect().state()).isEqualTo(JobState.FAILED);
+    }
+
+    static class Misused {
+        @Scheduled(every = "1h")
+        @LockedJob("a")
+        void withoutExecution() {}
+
+        @LockedJob("b")
+        void unscheduled(ScheduledExecution execution) {}
+
+        @Scheduled(every = "1h")
+        @Scheduled(cron = "0 0 3 * * ?")
+        @LockedJob("c")
+        void mixed(ScheduledExecution execution) {}
+
+        @Scheduled(every = "1h")
+        @LockedJob("poll")
+        void sameName(ScheduledExecution execution) {}
+    }
+
+    @Test
+    void whatCannotWorkFailsTheBuild() {
+        LockerExtension extension = new LockerExtension();
+        assertThat(extension.jobProblemsOf(Jobs.class)).isEmpty();
+        assertThat(extension.jobProblemsOf(Misused.class))
+                .hasSize(4)
+                .asString()
+                .contains("withoutExecution", "unscheduled", "mixed", "sameName");
+    }
+}
