@@ -3,19 +3,15 @@ package io.locker.examples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.api.DistributedLock;
-import io.locker.api.LockLostException;
-import io.locker.testkit.Await;
-import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
+import io.locker.api.FencingToken;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class NightlyJobTest {
     private final MemoryTestStore testStore = new MemoryTestStore();
-    private final DistributedLock mine = testStore.client().lock("nightly");
-    private final DistributedLock theirs = testStore.client().lock("nightly");
-    private final AtomicInteger done = new AtomicInteger();
+    private final List<FencingToken> sent = new ArrayList<>();
 
     @AfterEach
     void close() {
@@ -23,41 +19,18 @@ class NightlyJobTest {
     }
 
     @Test
-    void aShortJobIsNotDoneTwice() throws Exception {
-        assertThat(NightlyJob.notAtTheSameTime(mine, hold -> done.incrementAndGet()))
-                .isTrue();
-        assertThat(NightlyJob.notAtTheSameTime(theirs, hold -> done.incrementAndGet()))
-                .isFalse();
-        assertThat(done).hasValue(1);
-        assertThat(theirs.inspect().holders().get(0).grant().released()).isTrue();
-    }
-
-    @Test
-    void aJobThatLostItsLockIsNotReportedAsDone() {
-        assertThatThrownBy(() -> NightlyJob.notAtTheSameTime(mine, hold -> {
-                    theirs.breakHolds("the test says so");
-                    Await.get(hold.lost());
-                }))
-                .isInstanceOf(LockLostException.class);
-    }
-
-    @Test
     void aSuccessIsNotRepeatedWithinThePeriod() throws Exception {
-        assertThat(NightlyJob.oncePer(Duration.ofHours(1), mine, hold -> done.incrementAndGet()))
-                .isTrue();
-        assertThat(NightlyJob.oncePer(Duration.ofHours(1), theirs, hold -> done.incrementAndGet()))
-                .isFalse();
-        assertThat(done).hasValue(1);
-        assertThat(theirs.inspect().isFree()).isTrue();
+        assertThat(NightlyJob.run(testStore.client(), sent::add)).isTrue();
+        assertThat(NightlyJob.run(testStore.client(), sent::add)).isFalse();
+        assertThat(sent).hasSize(1);
     }
 
     @Test
     void aFailureIsTriedAgain() throws Exception {
-        assertThatThrownBy(() -> NightlyJob.oncePer(Duration.ofHours(1), mine, hold -> {
+        assertThatThrownBy(() -> NightlyJob.run(testStore.client(), token -> {
                     throw new IllegalStateException("The job fails.");
                 }))
                 .isInstanceOf(IllegalStateException.class);
-        assertThat(NightlyJob.oncePer(Duration.ofHours(1), theirs, hold -> done.incrementAndGet()))
-                .isTrue();
+        assertThat(NightlyJob.run(testStore.client(), sent::add)).isTrue();
     }
 }

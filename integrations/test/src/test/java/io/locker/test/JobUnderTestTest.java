@@ -27,11 +27,13 @@ class JobUnderTestTest {
 
     @Test
     void theReportRunsOnceADay(TestLocker locks) throws Exception {
+        // region test-job
         DistributedJob job = locks.locker().job("report");
         assertThat(job.runOncePer(ofHours(20), Hold::check)).isTrue();
         assertThat(job.runOncePer(ofHours(20), Hold::check)).isFalse();
         locks.advance(ofHours(48));
         assertThat(job.inspect().state()).isEqualTo(JobState.OVERDUE);
+        // endregion
         assertThat(job.runOncePer(ofHours(20), Hold::check)).isTrue();
     }
 
