@@ -18,7 +18,17 @@ public final class LoginHints {
      * @return the failure itself if it is not a refused login, or if there is no hint
      */
     public static SQLException addTo(SQLException failure, @Nullable PasswordSource password) {
-        String hint = password == null ? "" : password.hint();
+        return append(failure, password == null ? "" : password.hint());
+    }
+
+    /**
+     * Returns a failure with the given hint in its message.
+     *
+     * @param failure the failure to connect
+     * @param hint the text to append
+     * @return the failure itself if it is not a refused login, or if the hint is empty
+     */
+    public static SQLException append(SQLException failure, String hint) {
         return hint.isEmpty() || !String.valueOf(failure.getSQLState()).startsWith(INVALID_AUTHORIZATION)
                 ? failure
                 : new SQLException(failure.getMessage() + hint, failure.getSQLState(), failure.getErrorCode());

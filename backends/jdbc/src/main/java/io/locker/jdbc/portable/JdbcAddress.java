@@ -1,7 +1,6 @@
 package io.locker.jdbc.portable;
 
 import io.locker.internal.Dependencies;
-import io.locker.internal.PasswordSource;
 import io.locker.internal.SqlFailure;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
@@ -13,6 +12,7 @@ import io.locker.jdbc.connection.LoginHints;
 import io.locker.jdbc.connection.SqlErrors;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
+import io.locker.versioned.StorePassword;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -44,7 +44,7 @@ final class JdbcAddress implements ConnectionOpener {
     private final boolean selectsPortable;
     private final Driver driver;
     private final Properties properties = new Properties();
-    private final @Nullable PasswordSource password;
+    private final @Nullable StorePassword password;
 
     /**
      * Validates an address, and finds its driver.
@@ -54,7 +54,7 @@ final class JdbcAddress implements ConnectionOpener {
     JdbcAddress(OpenRequest request, boolean mayCreate) {
         this.request = request;
         uri = request.uri();
-        uri.allowOnly(Set.of(USER, PREFIX, STORE, CONNECTIONS, PasswordSource.PARAMETER));
+        uri.allowOnly(Set.of(USER, PREFIX, STORE, CONNECTIONS, StorePassword.PARAMETER));
         if (RESENDS.matcher(uri.rest()).find()) {
             throw new IllegalArgumentException("AUTO_RECONNECT and AUTO_SERVER let H2's driver repeat a write; remove"
                     + " them, and share the database through an H2 server. address=" + uri);
@@ -63,7 +63,7 @@ final class JdbcAddress implements ConnectionOpener {
         url = driverUrl("jdbc:" + uri.rest(), mayCreate);
         options = options(uri);
         selectsPortable = StoreKind.selectsPortable(STORE, uri.parameters().get(STORE));
-        password = PasswordSource.of(request);
+        password = StorePassword.of(request).orElse(null);
         driver = findDriver();
         if (uri.parameters().containsKey(USER)) {
             properties.setProperty("user", uri.parameters().get(USER));
@@ -190,7 +190,7 @@ final class JdbcAddress implements ConnectionOpener {
                 Connections.closeQuietly(connection);
             }
             throw e instanceof SQLException refusal
-                    ? LoginHints.addTo(refusal, password)
+                    ? LoginHints.append(refusal, password == null ? "" : password.hint())
                     : new SQLException(e.toString(), SqlFailure.UNUSABLE_STATE);
         }
     }
