@@ -71,7 +71,7 @@ final class ClientSingleFlight<T> implements SingleFlight<T> {
 
     private OperationOutcome compute(Callable<? extends T> computation) throws Exception {
         String text = codec.encode(Objects.requireNonNull(computation.call(), "A computation must not return null."));
-        return text.length() <= MergeOptions.MAX_TEXT && WorkFormat.isWhole(text)
+        return text.length() <= MergeOptions.MAX_TEXT && Texts.isWellFormed(text)
                 ? OperationOutcome.result(text)
                 : OperationOutcome.failure(
                         "The result is too long or contains an unpaired surrogate; store it elsewhere and return a"

@@ -59,7 +59,7 @@ final class EncodedOperation {
             throw new LimitReachedException(
                     "The result of an operation is too long. length=" + result.length() + " limit=" + longestResult);
         }
-        if (!WorkFormat.isWhole(result)) {
+        if (!Texts.isWellFormed(result)) {
             throw new IllegalArgumentException(
                     "The result of an operation must not contain an unpaired surrogate. operation=" + id);
         }

@@ -3,7 +3,6 @@ package io.locker.merging;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.MergeOptions;
-import io.locker.merging.MergePointRegistry.Added;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -35,7 +34,7 @@ final class InFlightComputations {
     final class Flight implements MergeWorkerConfig.BatchWorker {
         private final LockName name;
         private final Set<Caller> callers = new LinkedHashSet<>();
-        private @Nullable Added operation;
+        private @Nullable QueuedOperation operation;
         private volatile Caller computing;
 
         private Flight(LockName name, Caller first) {
@@ -43,7 +42,7 @@ final class InFlightComputations {
             computing = first;
         }
 
-        Added operation() {
+        QueuedOperation operation() {
             return Objects.requireNonNull(operation);
         }
 
@@ -92,7 +91,7 @@ final class InFlightComputations {
     }
 
     /** Adds a caller to the flight of a name, and submits an operation if there is no such flight. */
-    Flight join(LockName name, Caller caller, Function<MergeWorkerConfig, Added> submit) {
+    Flight join(LockName name, Caller caller, Function<MergeWorkerConfig, QueuedOperation> submit) {
         mutex.lock();
         try {
             Flight flight = byName.get(name);

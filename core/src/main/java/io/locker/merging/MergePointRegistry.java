@@ -35,9 +35,6 @@ public final class MergePointRegistry {
 
     private record Place(String kind, LockName name) {}
 
-    /** An operation that was just submitted, and the loop that sends it. */
-    record Added(ClaimLoop loop, Submission submission) {}
-
     /**
      * Creates the registry of a client. No I/O.
      *
@@ -146,16 +143,17 @@ public final class MergePointRegistry {
     ResultWaiter submit(LockName name, String text, MergeWorkerConfig work, @Nullable Duration longest) {
         check(name, text);
         long limit = nanos(longest);
-        Added added = add(name, text, work, longest != null);
-        Submission submission = added.submission;
-        TimeLimit timeLimit =
-                longest == null ? null : timeLimit(submission.answer(), limit, () -> added.loop.expire(submission));
-        added.loop.start();
+        QueuedOperation added = add(name, text, work, longest != null);
+        Submission submission = added.submission();
+        TimeLimit timeLimit = longest == null
+                ? null
+                : timeLimit(submission.answer(), limit, () -> added.loop().expire(submission));
+        added.loop().start();
         Consumer<RuntimeException> leave = why -> {
-            added.loop.giveUp(submission);
-            added.loop.queue().fail(submission, why);
+            added.loop().giveUp(submission);
+            added.loop().queue().fail(submission, why);
         };
-        return new ResultWaiter(context, added.loop, submission.answer(), timeLimit, leave, null);
+        return new ResultWaiter(context, added.loop(), submission.answer(), timeLimit, leave, null);
     }
 
     /** Waits for the computation that this process awaits, or has one claimed for. */
@@ -209,7 +207,7 @@ public final class MergePointRegistry {
             throw new LimitReachedException("An operation is too long. name=" + name.value() + " length="
                     + text.length() + " limit=" + MergeOptions.MAX_TEXT);
         }
-        if (!WorkFormat.isWhole(text)) {
+        if (!Texts.isWellFormed(text)) {
             throw new IllegalArgumentException(
                     "An operation must not contain an unpaired surrogate. name=" + name.value());
         }
@@ -222,14 +220,14 @@ public final class MergePointRegistry {
         return longest == null ? 0 : longest.toNanos();
     }
 
-    private Added add(LockName name, String text, MergeWorkerConfig work, boolean hasLimit) {
+    private QueuedOperation add(LockName name, String text, MergeWorkerConfig work, boolean hasLimit) {
         Place place = new Place(work.kind(), name);
         while (true) {
             ClaimLoop loop = loops.computeIfAbsent(
                     place, absent -> new ClaimLoop(context, name, dropped -> loops.remove(place, dropped)));
             Submission submission = loop.queue().add(text, work, hasLimit);
             if (submission != null) {
-                return new Added(loop, submission);
+                return new QueuedOperation(loop, submission);
             }
             loops.remove(place, loop);
         }

@@ -57,17 +57,8 @@ record OperationOutcome(Kind kind, String text, @Nullable Throwable cause) {
     }
 
     static OperationOutcome failure(String reason, @Nullable Throwable cause) {
-        String cut = cut(reason, LONGEST_REASON);
-        return new OperationOutcome(Kind.FAILURE, WorkFormat.isWhole(cut) ? cut : "The reason is no text.", cause);
-    }
-
-    /** The beginning of a text, with no character in two. */
-    private static String cut(String text, int length) {
-        if (text.length() <= length) {
-            return text;
-        }
-        boolean isPair = length > 0 && Character.isHighSurrogate(text.charAt(length - 1));
-        return text.substring(0, isPair ? length - 1 : length);
+        String cut = Texts.truncate(reason, LONGEST_REASON);
+        return new OperationOutcome(Kind.FAILURE, Texts.isWellFormed(cut) ? cut : "The reason is no text.", cause);
     }
 
     boolean isResult() {
@@ -80,7 +71,7 @@ record OperationOutcome(Kind kind, String text, @Nullable Throwable cause) {
 
     /** The same, with the reason of a failure no longer than given. */
     String encode(int longestReason) {
-        return isResult() ? encode() : kind.sign + cut(text, longestReason);
+        return isResult() ? encode() : kind.sign + Texts.truncate(text, longestReason);
     }
 
     static OperationOutcome parse(String text) {

@@ -1,7 +1,6 @@
 package io.locker.merging;
 
 import io.locker.internal.SharedResult;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -40,11 +39,6 @@ final class WorkFormat {
 
     /** One operation. */
     record Numbered(long number, String text) {}
-
-    /** Says whether any encoding can write a text: whether it has no half of a surrogate pair. */
-    static boolean isWhole(String text) {
-        return StandardCharsets.UTF_8.newEncoder().canEncode(text);
-    }
 
     static String encode(Parcel parcel) {
         StringBuilder out = new StringBuilder();
