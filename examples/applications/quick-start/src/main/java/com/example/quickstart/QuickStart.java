@@ -1,7 +1,6 @@
 package com.example.quickstart;
 
-import io.locker.spring.Locked;
-import io.locker.spring.OnBusy;
+import io.locker.spring.LockedJob;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -13,7 +12,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 public class QuickStart {
 
     @Scheduled(cron = "*/5 * * * * *")
-    @Locked(value = "report", onBusy = OnBusy.SKIP, holdAtLeast = "3s")
+    @LockedJob("report")
     public void report() {
         System.out.println("This instance writes the report.");
     }
