@@ -2,6 +2,7 @@ package io.locker.quarkus;
 
 import io.locker.api.LockName;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +24,13 @@ final class NameTemplate {
     private interface Part {
         String textFor(@Nullable Object[] arguments);
     }
+
+    private interface Reader {
+        @Nullable
+        Object read(Object owner) throws ReflectiveOperationException;
+    }
+
+    private record Property(Class<?> type, Reader reader) {}
 
     /** Parses a template, and throws an {@link IllegalArgumentException} if it does not fit the method. */
     NameTemplate(String text, Method method) {
@@ -50,13 +58,13 @@ final class NameTemplate {
     private void addPlaceholder(List<String> path, Parameter[] parameters) {
         int position = positionOf(path.get(0), parameters);
         Class<?> type = parameters[position].getType();
-        List<Method> getters = new ArrayList<>();
-        for (String property : path.subList(1, path.size())) {
-            Method getter = getterOf(type, property);
-            getters.add(getter);
-            type = getter.getReturnType();
+        List<Reader> readers = new ArrayList<>();
+        for (String name : path.subList(1, path.size())) {
+            Property property = propertyOf(type, name);
+            readers.add(property.reader);
+            type = property.type;
         }
-        parts.add(arguments -> textOf(follow(arguments[position], getters)));
+        parts.add(arguments -> textOf(follow(arguments[position], readers)));
     }
 
     private static int positionOf(String argument, Parameter[] parameters) {
@@ -71,22 +79,35 @@ final class NameTemplate {
                         + Arrays.stream(parameters).map(Parameter::getName).toList());
     }
 
-    private static Method getterOf(Class<?> type, String property) {
+    /** Prefers a getter: Quarkus generates one for each field of an entity, and only that loads a lazy value. */
+    private static Property propertyOf(Class<?> type, String property) {
         String capitalized =
                 property.isEmpty() ? "" : property.substring(0, 1).toUpperCase(Locale.ROOT) + property.substring(1);
         return Stream.of(property, "get" + capitalized, "is" + capitalized)
                 .flatMap(name -> publicMethod(type, name).stream())
                 .filter(getter -> getter.getReturnType() != void.class && getter.trySetAccessible())
                 .findFirst()
+                .map(getter -> new Property(getter.getReturnType(), getter::invoke))
+                .or(() -> publicField(type, property))
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "The lock name refers to a property that has no public getter. found=" + property + " type="
-                                + type.getName()));
+                        "The lock name refers to a property that has no public getter or field. found=" + property
+                                + " type=" + type.getName()));
     }
 
     private static Optional<Method> publicMethod(Class<?> type, String name) {
         try {
             return Optional.of(type.getMethod(name));
         } catch (NoSuchMethodException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Property> publicField(Class<?> type, String name) {
+        try {
+            return Optional.of(type.getField(name))
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible())
+                    .map(field -> new Property(field.getType(), field::get));
+        } catch (NoSuchFieldException e) {
             return Optional.empty();
         }
     }
@@ -98,11 +119,11 @@ final class NameTemplate {
         return LockName.encode(name.toString());
     }
 
-    private @Nullable Object follow(@Nullable Object argument, List<Method> getters) {
+    private @Nullable Object follow(@Nullable Object argument, List<Reader> readers) {
         Object value = argument;
-        for (Method getter : getters) {
+        for (Reader reader : readers) {
             try {
-                value = value == null ? null : getter.invoke(value);
+                value = value == null ? null : reader.read(value);
             } catch (ReflectiveOperationException e) {
                 throw new IllegalArgumentException("A getter in the lock's name has failed. template=" + text, e);
             }

@@ -17,6 +17,9 @@ final class LockedDeclarationTest {
     record Order(long id, Customer customer) {}
 
     static class Customer {
+        public String name = "not loaded";
+        public String city = "Oslo";
+
         public String getName() {
             return "acme";
         }
@@ -66,6 +69,7 @@ final class LockedDeclarationTest {
         "report, report",
         "stock/{region}/{1}, stock/eu/eu",
         "{order.id}@{0.customer.name}, 7@acme",
+        "{order.customer.city}/{order.customer.city.length}, Oslo/4",
     })
     void placeholdersNameArgumentsAndTheirProperties(String template, String name) {
         assertThat(expand(template, new Order(7, new Customer()), "eu")).isEqualTo(new LockName(name));
