@@ -20,6 +20,9 @@ final class HandlerSignature {
     private static final String WEB = "org.springframework.web.bind.annotation.";
     private static final List<String> REQUEST_VALUES = List.of(
             "PathVariable", "RequestParam", "RequestHeader", "CookieValue", "MatrixVariable", "RequestAttribute");
+    private static final List<String> LOGIN_VALUES = List.of(
+            "org.springframework.security.core.annotation.AuthenticationPrincipal",
+            "org.springframework.security.core.annotation.CurrentSecurityContext");
     private static final Set<String> REQUEST_TYPES = Set.of(
             "jakarta.servlet.http.HttpServletRequest",
             "org.springframework.web.context.request.WebRequest",
@@ -72,7 +75,8 @@ final class HandlerSignature {
     /** Returns whether Spring MVC resolves the parameter without the body, the model or the database. */
     private static boolean isRequestValue(MethodParameter parameter) {
         MergedAnnotations annotations = MergedAnnotations.from(parameter.getParameterAnnotations());
-        if (REQUEST_VALUES.stream().anyMatch(name -> annotations.isPresent(WEB + name))) {
+        if (REQUEST_VALUES.stream().anyMatch(name -> annotations.isPresent(WEB + name))
+                || LOGIN_VALUES.stream().anyMatch(annotations::isPresent)) {
             return !containsEntity(ResolvableType.forMethodParameter(parameter));
         }
         Class<?> type = parameter.nestedIfOptional().getNestedParameterType();

@@ -39,6 +39,7 @@ import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockServletContext;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.RequestBuilder;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
@@ -121,6 +122,9 @@ class LockedJpaHandlerTest {
         }
     }
 
+    /** Spring Security's web module is missing, so MVC creates the user from the request's parameters. */
+    public record User(int id) {}
+
     /** Each handler answers whether the lock {@code a/7} was held while the model was built. */
     @RestController
     static class Probes {
@@ -154,6 +158,12 @@ class LockedJpaHandlerTest {
                 @RequestHeader("kind") String kind,
                 @RequestParam(name = "id", defaultValue = "7") long id,
                 @ModelAttribute("held") String held) {
+            return held;
+        }
+
+        @PostMapping("/own")
+        @Locked("a/#{#user.id}")
+        public String own(@AuthenticationPrincipal User user, @ModelAttribute("held") String held) {
             return held;
         }
 
@@ -275,6 +285,11 @@ class LockedJpaHandlerTest {
                         .getStatus())
                 .isEqualTo(400);
         assertThat(locks.isLocked("a/7")).isFalse();
+    }
+
+    @Test
+    void aLockThatTheUserNamesPrecedesTheModel() throws Exception {
+        assertThat(answer(post("/own?id=7"))).isEqualTo("true");
     }
 
     @Test
