@@ -12,6 +12,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Inheritance;
 import jakarta.persistence.InheritanceType;
 import jakarta.persistence.JoinTable;
+import jakarta.persistence.Lob;
 import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
@@ -205,6 +206,9 @@ final class JpaModel {
         @Generated(writable = true)
         @ColumnDefault("0")
         int shares;
+
+        @Lob
+        String content;
     }
 
     @Entity(name = "rate")

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.internal.DaemonThreads;
 import io.locker.spring.JpaModel.Basket;
 import io.locker.spring.JpaModel.Customer;
+import io.locker.spring.JpaModel.Post;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.MariaDbLaunchConfig;
 import io.locker.testkit.server.PostgresLaunchConfig;
@@ -59,6 +60,7 @@ class LockedJpaOnServersTest {
             assertThat(one.number("select balance from customer where id = 3")).isEqualTo(REQUESTS);
 
             aLoneCallerNoticesNothing(one);
+            anEntityWithALobIsRefreshedWithoutATransaction(one);
             anOlderSnapshotFailsTheWrite(one);
         }
     }
@@ -109,6 +111,16 @@ class LockedJpaOnServersTest {
             }));
         });
         assertThat(instance.number("select total from basket where id = 1")).isEqualTo(REQUESTS + 1);
+    }
+
+    private static void anEntityWithALobIsRefreshedWithoutATransaction(JpaApplication instance) {
+        instance.inView(() -> {
+            Post post = instance.entities.find(Post.class, 1);
+            instance.inTransaction(() -> post.content = "text");
+            instance.anotherWriter("update post set likes = 5");
+            instance.service.locked(post, () -> instance.inTransaction(() -> post.likes++));
+        });
+        assertThat(instance.number("select likes from post")).isEqualTo(6);
     }
 
     private static void anOlderSnapshotFailsTheWrite(JpaApplication instance) {

@@ -97,6 +97,10 @@ record Attribute(
                 .isPresent();
     }
 
+    boolean isLob() {
+        return type instanceof BasicType<?> basic && basic.getJdbcType().isLob();
+    }
+
     String table() {
         return column().map(SelectableMapping::getContainingTableExpression).orElse("");
     }

@@ -119,14 +119,30 @@ final class RowReader {
         String query = "select id(e)" + columns + " from " + type + " e" + joins + " where id(e) in (:ids)";
         List<Object> ids =
                 entities.stream().map(entity -> entity.entry().getId()).toList();
+        ReturningWork<List<Object[]>> reading = connection -> read(connection, query, ids);
+        boolean hasLob = entities.get(0).columns().anyMatch(Attribute::isLob);
         try {
-            return Optional.of(withSavepoint(connection -> read(connection, query, ids)));
+            return Optional.of(withSavepoint(hasLob ? connection -> inTransaction(connection, reading) : reading));
         } catch (RuntimeException e) {
             if (mayHaveEndedTransaction(e)) {
                 throw e;
             }
             Doubt.UNCOMPARABLE.warn(rules, "entity=" + type + " why=" + e);
             return Optional.empty();
+        }
+    }
+
+    /** PostgreSQL reads no large object in auto-commit mode. */
+    private static <T> T inTransaction(Connection connection, ReturningWork<T> queries) throws SQLException {
+        if (!connection.getAutoCommit()) {
+            return queries.execute(connection);
+        }
+        connection.setAutoCommit(false);
+        try {
+            return queries.execute(connection);
+        } finally {
+            connection.rollback();
+            connection.setAutoCommit(true);
         }
     }
 
