@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.NamedBeanHolder;
@@ -86,6 +87,9 @@ final class ApplicationDatabase {
                 throw new IllegalStateException(
                         "The application has several DataSource beans; set locker.data-source to the name of one."
                                 + " known=" + e.getBeanNamesFound());
+            } catch (NoSuchBeanDefinitionException none) {
+                throw new IllegalStateException(
+                        "locker.use=data-source needs a DataSource bean; configure one, or set locker.at instead.");
             }
         }
         if (!beans.containsBean(name) || !(beans.getBean(name) instanceof DataSource source)) {

@@ -26,7 +26,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /** Opens the client where the properties say. It never guesses: a new dependency must not move the locks. */
@@ -36,6 +38,10 @@ record LockerFactory(
         ConfigurableListableBeanFactory beans,
         BooleanSupplier contextStopped) {
     static final String BEAN_NAME = "locker";
+
+    /** The name of a bean that only the contexts of Spring's test framework have. */
+    static final String TEST_MARKER = "lockerTestContextMarker";
+
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final Logger LOG = System.getLogger(LockerFactory.class.getName());
 
@@ -55,6 +61,13 @@ record LockerFactory(
             return Locker.open(at, options);
         }
         checkProperties(at, use);
+        if (use != null && isTestWithout(use)) {
+            LOG.log(
+                    Level.WARNING,
+                    "This test has no bean for locker.use, so its locks are in memory; the"
+                            + " application would not start without that bean. missing=" + use.beanType);
+            return Locker.open("memory:", options);
+        }
         try {
             return use == null ? openAt(at) : openStore(storeOn(use));
         } catch (NoClassDefFoundError missing) {
@@ -62,6 +75,17 @@ record LockerFactory(
         } catch (RuntimeException e) {
             throw e.getCause() instanceof NoClassDefFoundError missing ? driverMissing(missing) : e;
         }
+    }
+
+    /** A test may exclude the connection's auto-configuration. A missing library is a mistake in the application. */
+    private boolean isTestWithout(LockerProperties.Connection use) {
+        ClassLoader loader = beans.getBeanClassLoader();
+        return beans.containsBean(TEST_MARKER)
+                && ClassUtils.isPresent(use.beanType, loader)
+                && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
+                                        beans, ClassUtils.resolveClassName(use.beanType, loader))
+                                .length
+                        == 0;
     }
 
     private void checkProperties(String at, LockerProperties.@Nullable Connection use) {

@@ -33,9 +33,15 @@ record LockerProperties(
 
     /** A connection that the application has anyway. */
     enum Connection {
-        DATA_SOURCE,
-        MONGO,
-        REDIS
+        DATA_SOURCE("javax.sql.DataSource"),
+        MONGO("com.mongodb.client.MongoClient"),
+        REDIS("org.springframework.data.redis.connection.RedisConnectionFactory");
+
+        final String beanType;
+
+        Connection(String beanType) {
+            this.beanType = beanType;
+        }
     }
 
     /** Returns the backend's options under the names that they have in an address, however a property spells them. */

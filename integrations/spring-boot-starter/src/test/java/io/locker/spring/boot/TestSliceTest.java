@@ -8,9 +8,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.autoconfigure.jdbc.JdbcTest;
 import org.springframework.boot.test.autoconfigure.web.servlet.WebMvcTest;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContextManager;
+import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -27,6 +29,10 @@ class TestSliceTest {
     @WebMvcTest(properties = "spring.main.banner-mode=off")
     @ContextConfiguration(classes = Page.class)
     static class WebSlice {}
+
+    @TestPropertySource(properties = "locker.use=data-source")
+    @ContextConfiguration(classes = {LockerPropertiesTest.Job.class, LockerAutoConfiguration.class})
+    static class WithoutDatabase {}
 
     @RestController
     static class Page {
@@ -46,6 +52,19 @@ class TestSliceTest {
         public String show(@ModelAttribute("held") String held) {
             return held;
         }
+    }
+
+    @Test
+    void onlyATestStartsWithoutTheConnectionThatItsPropertiesName() {
+        try (var context = (ConfigurableApplicationContext)
+                new TestContextManager(WithoutDatabase.class).getTestContext().getApplicationContext()) {
+            assertThat(context.getBean(LockerPropertiesTest.Job.class).isLocked(null))
+                    .isTrue();
+        }
+        new ApplicationContextRunner()
+                .withUserConfiguration(LockerAutoConfiguration.class)
+                .withPropertyValues("locker.use=data-source")
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("needs a DataSource bean"));
     }
 
     @Test
