@@ -150,7 +150,9 @@ final class NameTemplate {
     private String textOf(@Nullable Object value) {
         if (value == null) {
             throw new IllegalArgumentException(
-                    "A part of the lock's name is null. template=" + template.getExpressionString());
+                    "A part of the lock's name is null. Use an argument that is always set, such as a @PathVariable"
+                            + " instead of an entity's id, or give a default with the operator ?: in the expression."
+                            + " template=" + template.getExpressionString());
         }
         String text = value.toString();
         if (text.startsWith(value.getClass().getName() + "@")) {

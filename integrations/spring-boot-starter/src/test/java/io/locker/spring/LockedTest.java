@@ -119,7 +119,7 @@ class LockedTest {
         assertThat(orders.change(
                         "\n", () -> locks.isLocked(LockName.encode("orders/\n").value())))
                 .isTrue();
-        assertThatThrownBy(() -> orders.change(null, () -> 0)).hasMessageContaining("is null");
+        assertThatThrownBy(() -> orders.change(null, () -> 0)).hasMessageContainingAll("is null", "give a default");
         assertThatThrownBy(() -> orders.change(new byte[1], () -> 0)).hasMessageContaining("no toString()");
     }
 
