@@ -227,10 +227,10 @@ final class CallHolds {
         if (poolDeadlocks.hasConnectedWaiters(names()) && PoolDeadlocks.isLackOfConnection(failure)) {
             method.warnings()
                     .warn(
-                            "A @Locked method got no database connection while waiters for its lock occupied some. Take"
-                                    + " the lock before the caller's first query or transaction. If the waiters have their"
-                                    + " connections only from open-in-view, and set no tenant on them, you can set"
-                                    + " returnConnection = true instead.",
+                            "A @Locked method got no database connection while waiters for its lock"
+                                    + " occupied some. Take the lock before the caller's first query or transaction."
+                                    + " If the waiters have their connections only from open-in-view, and set no"
+                                    + " tenant on them, you can set returnConnection = true instead.",
                             "");
         }
     }
