@@ -4,6 +4,7 @@ import io.locker.api.LockName;
 import io.locker.service.ServiceMessage.LockDetails;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
+import io.locker.statemachine.Grant;
 import io.locker.statemachine.InboxRequest;
 import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
@@ -53,6 +54,20 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
         return other.revision() == record.revision()
                 && other.writtenAt() == record.writtenAt()
                 && Objects.equals(other.document(), record.document());
+    }
+
+    /** Returns the greatest token in the document, which rises with each grant; 0 if nobody holds the lock. */
+    long newestToken() {
+        long token = 0;
+        for (Grant grant : written.grants()) {
+            token = Math.max(token, grant.token());
+        }
+        return token;
+    }
+
+    boolean hasHoldersOf(DecodedRecord other) {
+        return newestToken() == other.newestToken()
+                && written.grants().size() == other.written.grants().size();
     }
 
     /** Reads a record whose document is already known as {@code written}. */

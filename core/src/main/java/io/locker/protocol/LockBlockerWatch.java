@@ -3,7 +3,6 @@ package io.locker.protocol;
 import io.locker.protocol.StoreLockClaims.StoreClaim;
 import io.locker.statemachine.Claim;
 import io.locker.statemachine.ClaimId;
-import io.locker.statemachine.LockState;
 import io.locker.statemachine.Reply;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,6 +45,29 @@ final class LockBlockerWatch {
         return claims.any(ProcessWideClaim::waits);
     }
 
+    /** Returns the position of this client's first queued claim; -1 if there is none. */
+    int firstPosition() {
+        int first = -1;
+        for (ProcessWideClaim claim : claims.present()) {
+            if (claim.phase == ProcessWideClaim.Phase.WAITING
+                    && claim.position >= 0
+                    && (first < 0 || claim.position < first)) {
+                first = claim.position;
+            }
+        }
+        return first;
+    }
+
+    /** Returns the sessions of other clients that hold the lock. */
+    Set<String> holders(DecodedRecord decoded) {
+        Set<String> holders = new TreeSet<>();
+        decoded.coming()
+                .grants()
+                .forEach(grant -> holders.add(grant.claim().id().session()));
+        holders.removeAll(sessions);
+        return holders;
+    }
+
     /** Whether a ticket is in the inbox, so that the next write fixes its number. */
     boolean awaitsNumber(DecodedRecord decoded) {
         return decoded.coming().waiting() > 0
@@ -64,10 +86,8 @@ final class LockBlockerWatch {
 
     /** Returns the sessions ahead of this client's first waiting claim. */
     Set<String> inTheWay(DecodedRecord decoded, Set<String> dead) {
-        Set<String> inFront = new TreeSet<>();
-        LockState coming = decoded.coming();
-        coming.grants().forEach(grant -> inFront.add(grant.claim().id().session()));
-        for (Claim claim : coming.queue()) {
+        Set<String> inFront = holders(decoded);
+        for (Claim claim : decoded.coming().queue()) {
             StoreClaim own = claims.at(claim.id());
             if (own != null && own.waits()) {
                 break;
@@ -82,7 +102,7 @@ final class LockBlockerWatch {
     /**
      * Returns the delay until the next poll, in nanoseconds.
      *
-     * @param quietFor how long the document has not changed
+     * @param quietFor how long the holders have not changed
      * @param quietInterval the interval to which the first waiter may slow down
      */
     long nextPollDelay(DecodedRecord decoded, boolean auditing, long quietFor, long quietInterval) {

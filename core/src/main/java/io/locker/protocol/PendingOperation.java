@@ -40,9 +40,11 @@ final class PendingOperation {
     boolean timeIsUp;
     /** A write that carried it was refused, because others wrote or posted at that moment. */
     boolean refused;
+    /** How many writes were refused while it was pending, whether or not they carried it. */
+    int losses;
     /** It was posted with an unknown outcome, so it may appear later. */
     boolean maybePosted;
-    /** It withdraws a claim that carries work, so earlier writes decide whether that work was done. */
+    /** It withdraws a claim with a swap, because an earlier write may have done its work, or granted it. */
     boolean isDecisive;
     /** It only cleans up, and may wait briefly to share a request with another operation. */
     boolean mayWait;
@@ -202,6 +204,14 @@ final class PendingOperation {
             return RequiredStep.NOTHING;
         }
         return reply instanceof Reply.Granted || (draws() && !refused) ? RequiredStep.WRITE : RequiredStep.POST;
+    }
+
+    /** Whether it adds a claim that only wants the lock, for which a post and a swap are equally good. */
+    boolean isPlainWaiter() {
+        return operation instanceof LockOperation.Acquire acquire
+                && !timeIsUp
+                && acquire.waitMode() == LockOperation.WaitMode.QUEUE
+                && !acquire.claim().carriesWork();
     }
 
     private static RequiredStep needOfConvert(

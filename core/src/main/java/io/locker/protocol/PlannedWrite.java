@@ -31,7 +31,14 @@ final class PlannedWrite {
             Reply.Refusal.LIMIT_REACHED,
             "The lock's document has no room for more results until earlier ones are read.");
 
+    /** The first refusal usually corrects only a guess. */
+    private static final int MAX_LOSSES = 3;
+
     private final int maxDocument;
+    private final boolean postsConflict;
+    /** Faster clients keep changing the document, so the client posts what it can, which cannot lose. */
+    private final boolean isOutpaced;
+
     private final DecodedRecord decoded;
     private final LockRecord record;
     private final LockState state;
@@ -90,9 +97,10 @@ final class PlannedWrite {
             long storeTime) {
         this.decoded = decoded;
         maxDocument = settings.maxDocument();
+        postsConflict = settings.profile().hasConflictingPosts();
+        isOutpaced = !postsConflict && !pendingOperations.isEmpty() && pendingOperations.get(0).losses >= MAX_LOSSES;
         record = decoded.record();
-        LockState coming = decoded.coming();
-        state = coming.copy();
+        state = decoded.coming().copy();
         context = OperationContext.atStore(record.now(), settings.limits());
         steps = new ArrayList<>(pendingOperations.size());
         RecordSizeLimit sizeLimit = RecordSizeLimit.of(record, settings.profile());
@@ -102,12 +110,27 @@ final class PlannedWrite {
                     : sizeLimit == null || sizeLimit.admits(pending, state)
                             ? pending.apply(state, context, storeTime)
                             : RecordSizeLimit.FULL;
-            steps.add(new PlannedOperation(pending, reply, pending.need(coming, reply)));
+            steps.add(new PlannedOperation(pending, reply, needOf(pending, reply)));
         }
         need = wholeNeed();
         if (need == RequiredStep.WRITE) {
             leaveNewcomersOut();
         }
+    }
+
+    /**
+     * Where posts conflict, the store repeats a post until it succeeds, even after its claim has timed out. So a claim
+     * joins other waiters with a swap, whose refusal lets the client decide again.
+     */
+    private RequiredStep needOf(PendingOperation pending, Reply reply) {
+        RequiredStep least = pending.need(decoded.coming(), reply);
+        if (least == RequiredStep.NOTHING || !pending.isPlainWaiter()) {
+            return least;
+        }
+        if (postsConflict && decoded.coming().waiting() > 0) {
+            return RequiredStep.WRITE;
+        }
+        return isOutpaced ? RequiredStep.POST : least;
     }
 
     private LockState packed() {
@@ -152,7 +175,7 @@ final class PlannedWrite {
             most = step.need.compareTo(most) > 0 ? step.need : most;
         }
         boolean letsIn = most == RequiredStep.POST && (state.hasOpenGrant() || state.isIdle());
-        return letsIn ? RequiredStep.WRITE : most;
+        return letsIn && !isOutpaced ? RequiredStep.WRITE : most;
     }
 
     /**
@@ -210,7 +233,10 @@ final class PlannedWrite {
 
     /** The write was refused. */
     void wasRefused() {
-        steps.stream().filter(step -> !step.leftOut).forEach(step -> step.pending.refused = true);
+        for (PlannedOperation step : steps) {
+            step.pending.refused |= !step.leftOut;
+            step.pending.losses++;
+        }
     }
 
     /** Records that a response has arrived, whatever its content. */
@@ -221,7 +247,8 @@ final class PlannedWrite {
     }
 
     /**
-     * Returns the step that all operations need. A post suffices only if it grants nothing and a client will apply it.
+     * Returns the step that all operations need. A post that grants something must be followed by a write (rule 4), so
+     * it is chosen only after writes have lost.
      */
     RequiredStep need() {
         return need;

@@ -157,12 +157,14 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
         } else if (claim.phase == Phase.HELD) {
             release(claim, new LockOperation.Release(id, 0), now);
         } else if (claim.phase != Phase.LEAVING) {
-            leave(claim);
+            leave(claim, operation.unlessGranted());
+        } else {
+            claim.acceptsLateGrant &= operation.unlessGranted();
         }
     }
 
     /** Passes a claim that holds nothing to the next caller in its local queue, or withdraws it. */
-    private void leave(C claim) {
+    private void leave(C claim, boolean timedOut) {
         ClaimId id = claim.owner.id();
         if (claim.timeIsUp && claim.phase == Phase.WANTED) {
             detachQueue(claim); // the claim may have been sent as a try, which the next caller must not inherit
@@ -177,6 +179,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
             index.remove(claim);
             tell(new ClaimUpdate.Withdrawn(id));
         } else {
+            claim.acceptsLateGrant = timedOut && claim.phase == Phase.WAITING;
             claim.phase = Phase.LEAVING;
             sendWithdraw(id, claim);
         }
@@ -185,7 +188,7 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
     /** Withdraws a waiting claim that has timed out and was kept only until the backend responded. */
     protected final void leaveIfTimeIsUp(C claim) {
         if (claim.timeIsUp && claim.phase == Phase.WAITING) {
-            leave(claim);
+            leave(claim, true);
         }
     }
 

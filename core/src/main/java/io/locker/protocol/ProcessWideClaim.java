@@ -53,6 +53,8 @@ public abstract class ProcessWideClaim {
     long number;
     /** Its owner has timed out, so it is withdrawn after the next response, unless that response grants it. */
     boolean timeIsUp;
+    /** It is leaving only because its owner has timed out, who would still take the lock. */
+    boolean acceptsLateGrant;
     /** Others wait behind it. */
     private boolean contended;
     /** The remaining hand-overs to callers that were queued when contention began; valid only while contended. */

@@ -29,6 +29,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     private final PendingOperations pendingOperations;
     private final LingerDeadlines lingering;
     private final TokenFloor floor;
+    private final boolean postsConflict;
     private final Set<String> sessions = new TreeSet<>();
     /** Determines which sessions block these claims, and when to poll. */
     final LockBlockerWatch blockerWatch;
@@ -44,6 +45,8 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         /** The operation that sends the claim to the store; null once it has completed. */
         @Nullable
         PendingOperation acquire;
+        /** The swap that withdraws the claim after a timeout, and that a grant overrules; otherwise null. */
+        private @Nullable PendingOperation withdrawal;
         /** How many times the claim was sent; more than once if it went missing from the store. */
         private int sent;
         /** The token that its next grant must exceed. */
@@ -71,6 +74,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         this.pendingOperations = pendingOperations;
         this.lingering = lingering;
         this.floor = floor;
+        postsConflict = settings.profile().hasConflictingPosts();
         blockerWatch = new LockBlockerWatch(settings.pace(), index, sessions);
     }
 
@@ -108,7 +112,10 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
 
     @Override
     public void sendWithdraw(ClaimId owner, StoreClaim claim) {
-        pendingOperations.add(new LockOperation.Withdraw(owner), claim.id).isDecisive = claim.asked.carriesWork();
+        PendingOperation withdrawal = pendingOperations.add(new LockOperation.Withdraw(owner), claim.id);
+        boolean yieldsToGrant = postsConflict && claim.acceptsLateGrant && !claim.asked.carriesWork();
+        withdrawal.isDecisive = yieldsToGrant || claim.asked.carriesWork();
+        claim.withdrawal = yieldsToGrant ? withdrawal : null;
     }
 
     @Override
@@ -237,6 +244,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         highestEarlierToken = highestToken;
         for (StoreClaim claim : all()) {
             Reply written = decoded.written().standing(claim.id);
+            stayIfGranted(claim);
             if (!acceptToken(claim, written)) {
                 continue;
             }
@@ -252,6 +260,30 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             }
         }
         withdrawOrphans(decoded.coming(), now);
+    }
+
+    /**
+     * Takes back the withdrawal of a timed-out claim whose turn has come. Otherwise each grant could go to the oldest
+     * waiter just as it leaves, and nobody would get the lock. A withdrawal that may still arrive is final.
+     */
+    private void stayIfGranted(StoreClaim claim) {
+        PendingOperation withdrawal = claim.withdrawal;
+        if (withdrawal != null
+                && claim.acceptsLateGrant
+                && !withdrawal.sent
+                && !withdrawal.maybeDone
+                && hasItsTurn(claim)) {
+            pendingOperations.remove(withdrawal);
+            claim.withdrawal = null;
+            claim.acceptsLateGrant = false;
+            claim.phase = Phase.WAITING;
+            claim.timeIsUp = true;
+        }
+    }
+
+    /** Returns whether the document grants a claim, or this client's next write will (rule 4). */
+    private boolean hasItsTurn(StoreClaim claim) {
+        return seen().coming().standing(claim.id) instanceof Reply.Granted;
     }
 
     /** The owner of work must learn that its claim has waited, because an earlier holder may have applied the work. */
@@ -361,14 +393,17 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     // Failures.
 
     /**
-     * Handles timed-out claims after a response or a failure. A queued claim leaves the queue. A claim that is not
-     * queued yet gets one attempt without waiting, or fails at once if the request has failed.
+     * Handles timed-out claims after a response or a failure. A queued claim leaves the queue, unless its turn has
+     * come. A claim that is not queued yet gets one attempt without waiting, or fails at once if the request has
+     * failed.
      */
     void letHurriedGo(@Nullable LockException failure) {
         for (StoreClaim claim : all()) {
             PendingOperation acquire = claim.timeIsUp ? claim.acquire : null;
             if (acquire == null) {
-                leaveIfTimeIsUp(claim);
+                if (claim.timeIsUp && (failure != null || !hasItsTurn(claim))) {
+                    leaveIfTimeIsUp(claim);
+                }
             } else if (failure != null) {
                 detachQueue(claim);
                 giveUp(acquire, failure);

@@ -53,6 +53,7 @@ public final class StoreLockClient {
     private final LockName name;
     private final StoreLockSettings settings;
     private final StoreLockClaims claims;
+    private final QueueMotion motion;
     private final PendingOperations pendingOperations = new PendingOperations();
     private final List<ClaimUpdate> updates = new ArrayList<>(2);
     private final Set<String> dead = new TreeSet<>();
@@ -85,12 +86,13 @@ public final class StoreLockClient {
     private boolean polling; // the current request is a periodic poll
     private boolean checkDeadNext; // rule 5: the record was read, so dead sessions may be checked
     private boolean sweeping; // check all other sessions, not only the blockers
+    private boolean owesCheck; // a waiter timed out before its first poll; if all do, a dead holder would stay
     private int failures;
     private long resumeAt; // the end of the back-off after a failure
     private long nextPollAt;
     private long auditUntil; // rule 3: poll until then, even without claims
     private long idleSince;
-    private long quietSince; // the last operation, or the last change of the document
+    private long quietSince; // the last operation, or the last change of holders
     private long cleanupAt; // when delayed withdrawals must be sent
 
     /**
@@ -107,6 +109,7 @@ public final class StoreLockClient {
         this.settings = settings;
         decoded = DecodedRecord.of(name, LockRecord.ABSENT, Set.of(), settings.limits());
         claims = new StoreLockClaims(settings, pendingOperations, lingering, floor, updates);
+        motion = new QueueMotion(settings.pace(), now);
         lastRecordRequestAt = now;
         resumeAt = now;
         nextPollAt = now + settings.pace().holding();
@@ -123,6 +126,9 @@ public final class StoreLockClient {
     public void want(LockOperation operation, long now) {
         idleSince = now;
         quietSince = now;
+        if (operation instanceof LockOperation.Withdraw withdraw && withdraw.unlessGranted()) {
+            owesCheck |= motion.waitsUnchecked();
+        }
         if (operation instanceof LockOperation.BreakHolds) {
             pendingOperations.add(operation, operation.id());
         } else {
@@ -242,8 +248,8 @@ public final class StoreLockClient {
         }
         if (checkDeadNext) {
             checkDeadNext = false;
-            Set<String> suspects =
-                    sweeping ? claims.blockerWatch.others(decoded, dead) : claims.blockerWatch.inTheWay(decoded, dead);
+            Set<String> suspects = suspects(now);
+            owesCheck = false;
             sweeping = false;
             if (!suspects.isEmpty()) {
                 return new BackendRequest.FindDeadSessions(suspects); // rule 5
@@ -251,6 +257,16 @@ public final class StoreLockClient {
         }
         polling = now - nextPollAt >= 0 && needsPolling(now);
         return polling || woken ? new BackendRequest.Read(name) : null;
+    }
+
+    private Set<String> suspects(long now) {
+        if (sweeping) {
+            return claims.blockerWatch.others(decoded, dead);
+        }
+        boolean moves = settings.profile().hasConflictingPosts() && motion.isMoving(now);
+        return moves || !claims.blockerWatch.anyWaits()
+                ? claims.blockerWatch.holders(decoded)
+                : claims.blockerWatch.inTheWay(decoded, dead);
     }
 
     private @Nullable BackendRequest requestFor(PlannedWrite planned, long now) {
@@ -346,6 +362,8 @@ public final class StoreLockClient {
     private void applyResponse(BackendResponse response, @Nullable PlannedWrite planned, long now) {
         if (response instanceof BackendResponse.DeadSessions found) {
             dropDead(found.dead());
+            motion.checked(lastRequestAt);
+            owesCheck = false;
             pendingOperations.forEach(pending -> pending.deadSessionsChecked = true);
             return;
         }
@@ -363,7 +381,8 @@ public final class StoreLockClient {
             }
         }
         compare(now);
-        checkDeadNext = sweeping || (polling && claims.blockerWatch.anyWaits());
+        boolean isDue = polling && (!settings.profile().hasConflictingPosts() || motion.isCheckDue(now));
+        checkDeadNext = sweeping || owesCheck || (isDue && claims.blockerWatch.anyWaits());
     }
 
     private void dropDead(Set<String> sessions) {
@@ -377,19 +396,21 @@ public final class StoreLockClient {
         cleanupAt = hadDelayed ? cleanupAt : now + CLEANUP_DELAY;
         claims.letHurriedGo(null);
         long quietInterval = settings.profile().quietPollInterval().toNanos();
-        nextPollAt =
-                now + claims.blockerWatch.nextPollDelay(decoded, now - auditUntil < 0, now - quietSince, quietInterval);
+        long usual = claims.blockerWatch.nextPollDelay(decoded, now - auditUntil < 0, now - quietSince, quietInterval);
+        motion.observe(decoded, claims.blockerWatch.firstPosition(), now);
+        nextPollAt = now + motion.pollDelay(usual, now);
     }
 
     private void acceptRecord(LockRecord record, @Nullable PlannedWrite planned) {
         lastRecordRequest = lastRequest;
         lastRecordRequestAt = lastRequestAt;
         mustRead = false;
-        quietSince = record.revision() == decoded.record().revision() ? quietSince : lastRequestAt;
+        DecodedRecord before = decoded;
         LockState own = planned == null ? null : planned.writtenIn(record);
         decoded = own == null
                 ? decoded.next(record, dead, settings.limits())
                 : DecodedRecord.of(own, record, dead, settings.limits());
+        quietSince = decoded.hasHoldersOf(before) ? quietSince : lastRequestAt;
         if (!ended.isEmpty()) {
             ended.retainAll(decoded.coming().sessions());
         }

@@ -43,8 +43,14 @@ public record StoreLockSettings(
      * @param holding the interval for a holder, in case the wake-up for a broken hold was lost
      * @param audit how long to poll after an unknown outcome, for claims that a late request may have left behind
      * @param keep for how long to remember a non-empty record that no caller needs any more
+     * @param moving the interval for the first waiter while the lock changes hands; 0 if waiters do not poll sooner
      */
-    public record PollIntervals(long waiting, long holding, long audit, long keep) {}
+    public record PollIntervals(long waiting, long holding, long audit, long keep, long moving) {
+        /** Creates intervals that do not depend on the speed of the queue. */
+        public PollIntervals(long waiting, long holding, long audit, long keep) {
+            this(waiting, holding, audit, keep, 0);
+        }
+    }
 
     /** Returns the maximum length of a document, in characters. */
     int maxDocument() {
@@ -79,12 +85,13 @@ public record StoreLockSettings(
      * @return settings with more frequent polls
      */
     public StoreLockSettings withoutWakeUps() {
+        long moving = profile.hasConflictingPosts() ? 10_000_000L : 0;
         return new StoreLockSettings(
                 limits,
                 handOvers,
                 longestInbox,
                 maxFailures,
-                new PollIntervals(pace.waiting(), 10_000_000_000L, pace.audit(), pace.keep()),
+                new PollIntervals(pace.waiting(), 10_000_000_000L, pace.audit(), pace.keep(), moving),
                 profile);
     }
 }

@@ -9,18 +9,22 @@ import org.jspecify.annotations.Nullable;
 /** The limitations of a store that a client must allow for. Instances are immutable. */
 public final class StoreProfile {
     /** A store with an exact clock or none, with cheap requests, and without a limit on the size of a record. */
-    public static final StoreProfile DEFAULT = new StoreProfile(Duration.ZERO, Duration.ZERO, Integer.MAX_VALUE, null);
+    public static final StoreProfile DEFAULT =
+            new StoreProfile(Duration.ZERO, Duration.ZERO, Integer.MAX_VALUE, null, false);
 
     private final Duration clockUncertainty;
     private final Duration quietPollInterval;
     private final int maxRecordBytes;
     private final @Nullable LongSupplier latestTime;
+    private final boolean conflictingPosts;
 
     private StoreProfile(
             Duration clockUncertainty,
             Duration quietPollInterval,
             int maxRecordBytes,
-            @Nullable LongSupplier latestTime) {
+            @Nullable LongSupplier latestTime,
+            boolean conflictingPosts) {
+        this.conflictingPosts = conflictingPosts;
         this.latestTime = latestTime;
         this.clockUncertainty = Objects.requireNonNull(clockUncertainty, "clockUncertainty");
         this.quietPollInterval = Objects.requireNonNull(quietPollInterval, "quietPollInterval");
@@ -70,7 +74,7 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withClockUncertainty(Duration uncertainty) {
-        return new StoreProfile(uncertainty, quietPollInterval, maxRecordBytes, latestTime);
+        return new StoreProfile(uncertainty, quietPollInterval, maxRecordBytes, latestTime, conflictingPosts);
     }
 
     /**
@@ -80,7 +84,7 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withQuietPollInterval(Duration interval) {
-        return new StoreProfile(clockUncertainty, interval, maxRecordBytes, latestTime);
+        return new StoreProfile(clockUncertainty, interval, maxRecordBytes, latestTime, conflictingPosts);
     }
 
     /**
@@ -90,7 +94,7 @@ public final class StoreProfile {
      * @return the copy
      */
     public StoreProfile withMaxRecordBytes(int bytes) {
-        return new StoreProfile(clockUncertainty, quietPollInterval, bytes, latestTime);
+        return new StoreProfile(clockUncertainty, quietPollInterval, bytes, latestTime, conflictingPosts);
     }
 
     /**
@@ -111,7 +115,31 @@ public final class StoreProfile {
      */
     public StoreProfile withLatestTime(LongSupplier micros) {
         return new StoreProfile(
-                clockUncertainty, quietPollInterval, maxRecordBytes, Objects.requireNonNull(micros, "micros"));
+                clockUncertainty,
+                quietPollInterval,
+                maxRecordBytes,
+                Objects.requireNonNull(micros, "micros"),
+                conflictingPosts);
+    }
+
+    /**
+     * Returns whether a post conflicts with all other writes of its lock, as a swap does. A waiter whose time is up
+     * then leaves the queue with a swap, and keeps a grant that came first. The client also fits its polls to the speed
+     * of the queue.
+     *
+     * @return false for a store that appends to an inbox without a condition
+     */
+    public boolean hasConflictingPosts() {
+        return conflictingPosts;
+    }
+
+    /**
+     * Returns a copy that {@linkplain #hasConflictingPosts has conflicting posts}.
+     *
+     * @return the copy
+     */
+    public StoreProfile withConflictingPosts() {
+        return new StoreProfile(clockUncertainty, quietPollInterval, maxRecordBytes, latestTime, true);
     }
 
     @Override

@@ -61,7 +61,7 @@ public abstract class AbstractVersionedStore implements VersionedStore {
 
     @Override
     public final Optional<String> put(Put put, Duration timeout) {
-        Kind kind = put.key().startsWith(Keys.SESSIONS) ? Kind.HEARTBEAT : Kind.WRITE;
+        Kind kind = Keys.isSession(put.key()) ? Kind.HEARTBEAT : Kind.WRITE;
         return runner.run(kind, timeout, attempt -> put(put, attempt));
     }
 

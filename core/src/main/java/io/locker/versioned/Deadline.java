@@ -4,8 +4,8 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.internal.Backoff;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /** The time that all requests of one call share, and the back-off between its attempts. Not thread-safe. */
@@ -69,10 +69,16 @@ final class Deadline {
      * date, so only later ones cause a pause. It is random, and grows from the duration of one attempt.
      */
     void backOff() {
+        long attempt = Math.max(MIN_PAUSE, time.nanos() - attemptStart);
+        backOff(new Backoff(attempt, MAX_PAUSE).delay(conflicts));
+    }
+
+    /** Prepares another attempt after a refused write, with a random pause of at most the given nanoseconds. */
+    void backOff(long maxPause) {
         conflicts++;
         long now = time.nanos();
-        long attempt = Math.max(MIN_PAUSE, now - attemptStart);
-        long pause = ThreadLocalRandom.current().nextLong(1 + new Backoff(attempt, MAX_PAUSE).delay(conflicts - 1));
+        // Seeded by the clock, so that a simulation repeats.
+        long pause = new SplittableRandom(now).nextLong(1 + Math.min(maxPause, timeout / 10));
         if (conflicts > MAX_CONFLICTS || now + pause - end >= 0) {
             throw new BackendUnavailableException(
                     "The store refused every attempt to write, because other clients kept changing the key. conflicts="

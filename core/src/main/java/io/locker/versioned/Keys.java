@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.LockName;
 import java.util.Optional;
+import java.util.zip.CRC32;
 
 /**
  * The keys of format 1. A lock's name is encoded in base32hex (RFC 4648) in lower case and without padding, which
@@ -14,6 +15,9 @@ final class Keys {
     static final String LOCKS = "l";
     static final String SESSIONS = "s";
 
+    /** Knocks look like sessions, so that the sweeps of every version remove abandoned ones. */
+    static final String KNOCKS = SESSIONS + "knock";
+
     private static final int BITS = 5;
     private static final int RADIX = 1 << BITS;
 
@@ -21,6 +25,17 @@ final class Keys {
 
     static String ofSession(String session) {
         return SESSIONS.concat(session);
+    }
+
+    /** Returns the key of a lock's {@link Knock}. Two locks that share one only delay each other. */
+    static String ofKnock(String lockKey) {
+        CRC32 checksum = new CRC32();
+        checksum.update(lockKey.getBytes(UTF_8));
+        return KNOCKS.concat(Long.toHexString(checksum.getValue()));
+    }
+
+    static boolean isSession(String key) {
+        return key.startsWith(SESSIONS) && !(key.startsWith(KNOCKS) && key.length() <= KNOCKS.length() + Long.BYTES);
     }
 
     /** Returns a text just before a key, after which a page includes that key. */

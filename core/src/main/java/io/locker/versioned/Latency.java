@@ -24,6 +24,16 @@ final class Latency {
         write = nanos;
     }
 
+    /** Returns the nanoseconds that a read and a write take together, but at least a millisecond. */
+    long attempt() {
+        return Math.max(1_000_000, read + write);
+    }
+
+    /** Returns how many nanoseconds a call can spend on other clients, and still keep half of its timeout. */
+    long spareTime(Deadline deadline) {
+        return deadline.remaining().toNanos() - timeout / 2 - 2 * attempt();
+    }
+
     /** Returns whether a call has no time for requests that it can do without. */
     boolean hasSlowReads() {
         return read > timeout / 10;

@@ -12,6 +12,7 @@ import io.locker.spi.VersionedStore.Put;
 import io.locker.statemachine.InboxRequest;
 import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.UnreadableDataException;
+import io.locker.versioned.Contention.Purpose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -30,6 +31,7 @@ final class LockRecords {
     private final RevisionFloor floor;
     private final VersionCache cache;
     private final FreeLocks freeLocks;
+    private final Contentions contentions;
     private final OpenCalls calls = new OpenCalls();
 
     /**
@@ -39,9 +41,14 @@ final class LockRecords {
      * @param revises whether the change writes a document
      * @param wake the sessions to wake
      * @param maxBytes the maximum size of the new value
+     * @param purpose what the change does for other clients
      */
     private record Change(
-            Function<LockValue, @Nullable LockValue> apply, boolean revises, Set<String> wake, int maxBytes) {}
+            Function<LockValue, @Nullable LockValue> apply,
+            boolean revises,
+            Set<String> wake,
+            int maxBytes,
+            Purpose purpose) {}
 
     LockRecords(StoreClient client, StoreTime time, RevisionFloor floor, VersionCache cache, FreeLocks freeLocks) {
         this.client = client;
@@ -49,6 +56,7 @@ final class LockRecords {
         this.floor = floor;
         this.cache = cache;
         this.freeLocks = freeLocks;
+        contentions = new Contentions(client, time);
     }
 
     LockRecord read(LockName name) {
@@ -86,8 +94,10 @@ final class LockRecords {
                 .toList();
         // Clients add no claim to a record that is half full. This stops those that have not seen it fill up.
         int maxBytes = client.store().maxValueBytes();
-        int limit = requests.stream().anyMatch(InboxRequest::isClaim) ? maxBytes / 8 * 5 : maxBytes;
-        Change change = new Change(value -> append(value, entries), false, subscribers, limit);
+        boolean claims = requests.stream().anyMatch(InboxRequest::isClaim);
+        int limit = claims ? maxBytes / 8 * 5 : maxBytes;
+        Change change = new Change(
+                value -> append(value, entries), false, subscribers, limit, claims ? Purpose.CLAIM : Purpose.NOTICE);
         return calls.run(() -> update(name, change)).record();
     }
 
@@ -99,9 +109,21 @@ final class LockRecords {
 
     SwapResult compareAndSet(Swap swap) {
         int maxBytes = client.store().maxValueBytes();
-        Change change =
-                new Change(value -> swapped(value, swap), swap.document() != null, subscribers(swap.wake()), maxBytes);
+        Change change = new Change(
+                value -> swapped(value, swap),
+                swap.document() != null,
+                subscribers(swap.wake()),
+                maxBytes,
+                purposeOf(swap));
         return calls.run(() -> update(swap.name(), change));
+    }
+
+    /** A swap that adds a claim must have seen the whole inbox. */
+    private static Purpose purposeOf(Swap swap) {
+        if (!swap.wake().isEmpty()) {
+            return Purpose.HAND_OVER;
+        }
+        return swap.taken().all() && swap.document() != null ? Purpose.CLAIM : Purpose.REVISION;
     }
 
     private static @Nullable LockValue swapped(LockValue value, Swap swap) {
@@ -130,7 +152,9 @@ final class LockRecords {
         if (change.revises && !client.latency().hasSlowReads()) {
             time.sharpen(deadline); // minimum hold times count from the upper bound
         }
-        boolean readsFirst = client.latency().favoursReading();
+        Contention contention = contentions.forWriting(key);
+        boolean readsFirst =
+                contention.begin(change.purpose, deadline) || client.latency().favoursReading();
         KnownLock known = readsFirst ? fetch(key, deadline) : cache.get(key);
         for (boolean isCached = !readsFirst; ; isCached = false) {
             LockValue next = change.apply.apply(known.value());
@@ -138,13 +162,14 @@ final class LockRecords {
                 if (!isCached) {
                     return new SwapResult(next != null, known.value().toRecord(time.earliest()));
                 }
-            } else if (fits(name, next, change, isCached)) {
+            } else if (fits(name, next, change, isCached) && !contention.giveWay(change.purpose, deadline)) {
                 LockValue written = write(key, known, next, change, deadline);
                 if (written != null) {
+                    contention.won(change.purpose, deadline);
                     freeLocks.deleteExcess(deadline);
                     return new SwapResult(true, written.toRecord(time.earliest()));
                 }
-                deadline.backOff();
+                contention.lost(change.purpose, deadline);
             }
             known = fetch(key, deadline);
         }
@@ -203,7 +228,9 @@ final class LockRecords {
     void close() {
         CompletableFuture<?> ended = calls.close();
         if (!client.isFailing()) {
-            client.time().await(client.newDeadline().end(), ended);
+            Deadline deadline = client.newDeadline();
+            client.time().await(deadline.end(), ended);
+            contentions.stopKnocking(deadline);
         }
     }
 
@@ -215,7 +242,9 @@ final class LockRecords {
     private KnownLock fetch(String key, Deadline deadline) {
         KnownLock found = client.get(key, deadline).map(KnownLock::of).orElse(KnownLock.ABSENT);
         KnownLock cached = cache.get(key);
-        return remember(key, Objects.equals(cached.version(), found.version()) ? cached : found, null);
+        boolean changed = !Objects.equals(cached.version(), found.version());
+        contentions.find(key).ifPresent(contention -> contention.saw(changed));
+        return remember(key, changed ? found : cached, null);
     }
 
     private KnownLock remember(String key, KnownLock known, @Nullable String replaced) {

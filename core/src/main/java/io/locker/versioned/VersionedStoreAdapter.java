@@ -96,6 +96,7 @@ final class VersionedStoreAdapter implements StoreBackend {
     public StoreProfile profile() {
         StoreProfile profile = StoreProfile.DEFAULT
                 .withClockUncertainty(time.uncertainty())
+                .withConflictingPosts()
                 .withQuietPollInterval(QUIET_POLL)
                 .withMaxRecordBytes(client.store().maxValueBytes());
         return time.exists() ? profile.withLatestTime(time::latest) : profile;

@@ -142,8 +142,11 @@ record StoreScenario(StoreCharacteristics rules, Size size, List<LockSpec> locks
             SeededRandom dice, NetworkConditions weather, StoreCharacteristics rules, long waiting) {
         long lookAgain = rules.has(PlantedBug.NO_WAKES_AND_NO_POLL) ? 3_600 * EventScheduler.SECOND : waiting;
         long audit = rules.has(PlantedBug.ORPHAN_KEPT) ? 0 : weather.latest() * 2 + 2 * EventScheduler.SECOND;
+        // In a third of the worlds, clients behave as on a versioned store, and in half of those as without a feed.
+        boolean isVersioned = waiting / MILLI % 3 == 0;
+        long moving = waiting / MILLI % 6 == 0 ? lookAgain / 10 : 0;
         StoreLockSettings.PollIntervals pace =
-                new StoreLockSettings.PollIntervals(lookAgain, 3 * EventScheduler.SECOND, audit, 500 * MILLI);
+                new StoreLockSettings.PollIntervals(lookAgain, 3 * EventScheduler.SECOND, audit, 500 * MILLI, moving);
         StateMachineLimits limits = StateMachineLimits.defaults();
         if (dice.chance(50)) {
             limits = limits.with(new StateMachineLimits.LockLimits(1 + dice.below(3), 100));
@@ -151,7 +154,8 @@ record StoreScenario(StoreCharacteristics rules, Size size, List<LockSpec> locks
         int queued = 1 + dice.below(6);
         StoreLockSettings.HandOverLimits handOvers =
                 new StoreLockSettings.HandOverLimits(queued, queued + dice.below(10), dice.between(0, 100) * MILLI);
-        return new StoreLockSettings(limits, handOvers, 1 + dice.below(8), 3, pace, StoreProfile.DEFAULT);
+        StoreProfile profile = isVersioned ? StoreProfile.DEFAULT.withConflictingPosts() : StoreProfile.DEFAULT;
+        return new StoreLockSettings(limits, handOvers, 1 + dice.below(8), 3, pace, profile);
     }
 
     private static Faults faults(SeededRandom dice, StoreCharacteristics rules) {

@@ -1,0 +1,98 @@
+package io.locker.versioned;
+
+import io.locker.api.LockException;
+import io.locker.internal.Backoff;
+import io.locker.spi.VersionedStore.Item;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A key beside a lock, with which a client that keeps losing asks the others to stand back. Creating it needs no
+ * earlier read, so a distant client has the same chance as a near one. A knock only delays writes: no grant depends on
+ * it, and so threads that race here can only waste time.
+ */
+final class Knock {
+    private static final long MIN_LIFETIME = 1_000_000_000L;
+    private static final int ATTEMPTS_PER_LIFETIME = 8;
+    private static final Backoff POLLS = Backoff.ofMillis(50, 200);
+
+    /** A version of the key, and when it ends on this client's clock. */
+    private record Known(String version, long endsAt) {}
+
+    private final StoreClient client;
+    private final StoreTime time;
+    private final String lockKey;
+    private volatile @Nullable Known own;
+    private volatile @Nullable Known foreign;
+
+    Knock(StoreClient client, StoreTime time, String lockKey) {
+        this.client = client;
+        this.time = time;
+        this.lockKey = lockKey;
+    }
+
+    boolean isOwn() {
+        Known known = own;
+        return known != null && known.endsAt - client.time().nanos() > 0;
+    }
+
+    /** Knocks, and returns false if another client does. */
+    boolean place(Deadline deadline) {
+        Known old = own;
+        long lifetime =
+                Math.max(MIN_LIFETIME, ATTEMPTS_PER_LIFETIME * client.latency().attempt());
+        long endsAt = client.time().nanos() + lifetime;
+        ValueHeader value = new ValueHeader(lifetime / 1_000_000, time.exists() ? time.latest() + lifetime / 1_000 : 0);
+        own = client.putRetryable(Keys.ofKnock(lockKey), old == null ? null : old.version, value.encode(), deadline)
+                .map(version -> new Known(version, endsAt))
+                .orElse(null);
+        return own != null;
+    }
+
+    /** Removes this client's knock, if there is one. Never fails, because the caller's own request has succeeded. */
+    void remove(Deadline deadline) {
+        Known known = own;
+        if (known != null) {
+            own = null;
+            try {
+                boolean unused = client.delete(Keys.ofKnock(lockKey), known.version, deadline);
+            } catch (LockException e) {
+                // The next client that waits for it, or a sweep, removes it.
+            }
+        }
+    }
+
+    /** Waits for the end of another client's knock, as far as the call has time. Returns whether there was one. */
+    boolean standBack(Deadline deadline) {
+        Known first = read(deadline);
+        Known current = first;
+        for (int polls = 1; current != null && current.equals(first); polls++) {
+            long now = client.time().nanos();
+            if (current.endsAt - now <= 0) {
+                boolean unused = client.delete(Keys.ofKnock(lockKey), current.version, deadline);
+                break;
+            }
+            long pause = POLLS.delay(polls);
+            if (client.latency().spareTime(deadline) < pause) {
+                break;
+            }
+            client.time().await(now + pause, new CompletableFuture<>());
+            current = read(deadline);
+        }
+        return first != null;
+    }
+
+    private @Nullable Known read(Deadline deadline) {
+        Item item = client.get(Keys.ofKnock(lockKey), deadline).orElse(null);
+        Known known = foreign;
+        if (item != null && (known == null || !known.version.equals(item.version()))) {
+            ValueHeader value = ValueHeader.decode(item);
+            boolean isOver = value.second() != 0 && time.earliest() > value.second();
+            long left = isOver ? 0 : TimeUnit.MILLISECONDS.toNanos(value.first());
+            known = new Known(item.version(), client.time().nanos() + left);
+            foreign = known;
+        }
+        return item == null ? null : known;
+    }
+}
