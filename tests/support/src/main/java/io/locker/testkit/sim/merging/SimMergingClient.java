@@ -16,6 +16,7 @@ import io.locker.testkit.sim.world.CallerProcess;
 import io.locker.testkit.sim.world.CheckedProperty;
 import io.locker.testkit.sim.world.EventScheduler;
 import io.locker.testkit.sim.world.SeededRandom;
+import io.locker.testkit.sim.world.SimThreads;
 import io.locker.testkit.sim.world.Violation;
 import java.time.Duration;
 import java.util.HashSet;

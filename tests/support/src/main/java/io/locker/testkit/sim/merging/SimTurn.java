@@ -16,6 +16,7 @@ import io.locker.statemachine.Grant;
 import io.locker.testkit.sim.world.CheckedProperty;
 import io.locker.testkit.sim.world.ClientSession;
 import io.locker.testkit.sim.world.PlantedBug;
+import io.locker.testkit.sim.world.SimThreads;
 import io.locker.testkit.sim.world.Violation;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

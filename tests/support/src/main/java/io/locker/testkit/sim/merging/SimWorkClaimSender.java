@@ -14,6 +14,7 @@ import io.locker.testkit.sim.world.ClaimListener;
 import io.locker.testkit.sim.world.ClientSession;
 import io.locker.testkit.sim.world.PlantedBug;
 import io.locker.testkit.sim.world.SeededRandom;
+import io.locker.testkit.sim.world.SimThreads;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,9 +1,6 @@
-package io.locker.testkit.sim.merging;
+package io.locker.testkit.sim.world;
 
 import io.locker.spi.TimeSource;
-import io.locker.testkit.sim.world.EventScheduler;
-import io.locker.testkit.sim.world.SeededRandom;
-import io.locker.testkit.sim.world.SimProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * time: an event of the world resumes a thread, and waits until that thread blocks again or ends. So the seed decides
  * the order of threads too, and they freeze and crash with their process.
  */
-final class SimThreads implements Executor, TimeSource {
+public final class SimThreads implements Executor, TimeSource {
     private static final Executor CARRIERS = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "simulated");
         thread.setDaemon(true);
@@ -40,7 +37,8 @@ final class SimThreads implements Executor, TimeSource {
         }
     }
 
-    SimThreads(SimProcess host, SeededRandom dice) {
+    /** Creates the threads of a process. */
+    public SimThreads(SimProcess host, SeededRandom dice) {
         this.host = host;
         this.dice = dice;
     }
@@ -64,7 +62,7 @@ final class SimThreads implements Executor, TimeSource {
     }
 
     /** Does something in an event of the world, after the delay of a thread that waits for a processor. */
-    void soon(Runnable act) {
+    public void soon(Runnable act) {
         long longest = dice.chance(20) ? 30 * EventScheduler.MILLI : 200 * EventScheduler.MICRO;
         host.after(dice.between(0, longest), act);
     }
@@ -100,12 +98,12 @@ final class SimThreads implements Executor, TimeSource {
     }
 
     /** Blocks the calling thread for some nanoseconds. */
-    void sleep(long nanos) {
+    public void sleep(long nanos) {
         boolean unused = await(nanos() + nanos, new CompletableFuture<>());
     }
 
     /** Blocks the calling thread until something is done, however it ends. */
-    void block(CompletableFuture<?> done) {
+    public void block(CompletableFuture<?> done) {
         if (!stopped && !done.isDone()) {
             Semaphore mayRun = new Semaphore(0);
             blocked.add(mayRun);
@@ -124,16 +122,18 @@ final class SimThreads implements Executor, TimeSource {
         awaitThread();
     }
 
-    boolean anyIsBlocked() {
+    /** Returns whether a thread waits. */
+    public boolean anyIsBlocked() {
         return !blocked.isEmpty();
     }
 
-    boolean isStopped() {
+    /** Returns whether the world has ended. */
+    public boolean isStopped() {
         return stopped;
     }
 
     /** Ends all threads. The world must not run any more events. */
-    void stop() {
+    public void stop() {
         stopped = true;
         List.copyOf(blocked).forEach(this::resume);
     }
