@@ -419,6 +419,7 @@
                 <configuration>
                   <includes>
                     <include>**/LockedJpa*Test.java</include>
+                    <include>**/LockedJobScheduleTest.java</include>
                   </includes>
                   <reportNameSuffix>newest-boot</reportNameSuffix>
                   <classpathDependencyExcludes>

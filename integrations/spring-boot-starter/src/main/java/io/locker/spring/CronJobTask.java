@@ -3,6 +3,7 @@ package io.locker.spring;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ final class CronJobTask extends JobTask {
     private final Trigger trigger;
     private final NavigableSet<Instant> pending = new TreeSet<>();
     private int overtaken;
-    private volatile Clock clock = Clock.systemDefaultZone();
+    private volatile Clock clock = Clock.system(ZoneId.systemDefault());
 
     CronJobTask(Runnable task, ScheduledJobs jobs, Trigger trigger) {
         super(task, jobs);

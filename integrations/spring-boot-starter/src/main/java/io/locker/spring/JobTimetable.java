@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +29,7 @@ final class JobTimetable {
     private final boolean hasInterval;
 
     /** The clock and the interval are those of the scheduler, and are known from its first call. */
-    private volatile Clock clock = Clock.systemDefaultZone();
+    private volatile Clock clock = Clock.system(ZoneId.systemDefault());
 
     private volatile @Nullable Duration interval;
 

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ import org.springframework.transaction.annotation.Transactional;
 import reactor.core.publisher.Mono;
 
 /** What a call of a {@link LockedJob} method does, and which methods are refused. */
+@Tag("ci")
 class LockedJobTest {
     @AutoClose
     private final JobCluster cluster = new JobCluster();
@@ -153,6 +155,27 @@ class LockedJobTest {
         assertThat(instance.scheduler().errors).singleElement().isInstanceOf(LockLostException.class);
         assertThat(jdbc.queryForList("select n from sent")).isEmpty();
         assertThat(cluster.inspect("job").runs()).extracting(JobInfo.Run::state).containsExactly(JobState.FAILED);
+    }
+
+    static class Guarded extends Reporter {
+        @Scheduled(cron = "@hourly")
+        @LockedJob(value = "job", guard = true)
+        @Transactional
+        public void run() {
+            reports.sendAll();
+        }
+    }
+
+    @Test
+    void aGuardStopsARunWithAnOldToken() {
+        Instance instance = cluster.start(LockedTransactionTest.Database.class, Guarded.class);
+        instance.scheduler().tick();
+        new JdbcTemplate(instance.context().getBean(DataSource.class))
+                .update("update locker_fence set token = ?", Long.MAX_VALUE);
+        instance.scheduler().tick();
+
+        assertThat(runs).hasSize(1);
+        assertThat(cluster.inspect("job").state()).isEqualTo(JobState.FAILED);
     }
 
     @EnableRetry

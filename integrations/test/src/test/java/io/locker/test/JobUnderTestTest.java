@@ -1,5 +1,6 @@
 package io.locker.test;
 
+import static java.time.Duration.ofDays;
 import static java.time.Duration.ofHours;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,7 +32,7 @@ class JobUnderTestTest {
         DistributedJob job = locks.locker().job("report");
         assertThat(job.runOncePer(ofHours(20), Hold::check)).isTrue();
         assertThat(job.runOncePer(ofHours(20), Hold::check)).isFalse();
-        locks.advance(ofHours(48));
+        locks.advance(ofDays(2));
         assertThat(job.inspect().state()).isEqualTo(JobState.OVERDUE);
         // endregion
         assertThat(job.runOncePer(ofHours(20), Hold::check)).isTrue();
@@ -40,8 +41,8 @@ class JobUnderTestTest {
     @Test
     void aJobIsOverdueOnlyAfterItsNextTick(TestLocker locks) throws Exception {
         DistributedJob job = locks.locker().job("report");
-        job.runOnceFor(FRIDAY, FRIDAY.plus(ofHours(72)), Hold::check);
-        locks.advance(ofHours(72));
+        job.runOnceFor(FRIDAY, FRIDAY.plus(ofDays(3)), Hold::check);
+        locks.advance(ofDays(3));
         assertThat(job.inspect().state()).isEqualTo(JobState.SUCCEEDED);
         locks.advance(ofHours(2));
         assertThat(job.inspect().state()).isEqualTo(JobState.OVERDUE);

@@ -142,6 +142,16 @@ abstract class JobContract extends ContractPart {
     }
 
     @Test
+    void anIntervalFromAClockFarAheadStillEnds() throws Exception {
+        LockJob job = jobOf("alice");
+        try (Hold hold = take(fixture().client("ahead").lock(fixture().name() + "~interval"))) {
+            hold.attach("locker interval/1 1 " + tick(9_000_000).toEpochMilli(), Duration.ofDays(3650));
+        }
+
+        Await.until("the job is due", job.every(Duration.ofMillis(50), false)::isDue);
+    }
+
+    @Test
     void aRunWhoseLockWasBrokenHasFailed() {
         DistributedJob job = jobOf("alice");
         DistributedLock lock = lockOf(fixture().client("operator"));

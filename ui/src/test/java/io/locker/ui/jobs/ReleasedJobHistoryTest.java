@@ -38,6 +38,7 @@ final class ReleasedJobHistoryTest {
     private static final JobHistory TODAY = new JobHistory(
                     new LockName("job"),
                     List.of(
+                            new JobRun("f:6", new FencingToken(6), 1, TIMING, Ending.EXITED, Optional.of("a.B")),
                             new JobRun("d:4", new FencingToken(4), 137, TIMING, Ending.DIED),
                             new JobRun("c:3", new FencingToken(3), 143, TIMING, Ending.STOPPED),
                             new JobRun("b:2", new FencingToken(2), 127, TIMING, Ending.NOT_STARTED),
@@ -46,14 +47,14 @@ final class ReleasedJobHistoryTest {
             .with(new JobStart("e:5", new FencingToken(5), Instant.EPOCH, Duration.ZERO, Liveness.UNKNOWN));
 
     private static final String REWRITTEN_BY_RELEASE =
-            "locker runs/1 job\n0 9 0 137 4 d:4\n0 9 0 143 3 c:3\n0 9 0 127 2 b:2\n0 9 0 0 1 a:1";
+            "locker runs/1 job\n0 9 0 1 6 f:6\n0 9 0 137 4 d:4\n0 9 0 143 3 c:3\n0 9 0 127 2 b:2\n0 9 0 0 1 a:1";
 
     @Test
     void failuresStayFailuresAfterTheReleaseHasWritten() {
         JobHistory history = JobHistory.decode(REWRITTEN_BY_RELEASE).orElseThrow();
 
         assertThat(history.state()).isEqualTo(JobState.FAILED);
-        assertThat(history.runs()).extracting(JobRun::succeeded).containsExactly(false, false, false, true);
+        assertThat(history.runs()).extracting(JobRun::succeeded).containsExactly(false, false, false, false, true);
     }
 
     @Test
