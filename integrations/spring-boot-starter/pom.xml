@@ -403,7 +403,7 @@
 
   <profiles>
     <profile>
-      <!-- Runs the JPA tests again with the libraries of the newest Spring Boot, whose Hibernate has another SPI. -->
+      <!-- Runs the tests of jobs and JPA again with the newest Spring Boot, whose Hibernate has another SPI. -->
       <id>newest-boot</id>
       <build>
         <plugins>

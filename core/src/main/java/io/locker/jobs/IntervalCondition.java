@@ -27,6 +27,7 @@ public final class IntervalCondition implements RunCondition {
     private final JobRecord record;
     private final Duration interval;
     private final boolean countsFromEnd;
+    private volatile String written = "";
     private volatile Seen seen = new Seen("", 0, false);
     private volatile Duration untilDue = Duration.ZERO;
 
@@ -60,6 +61,12 @@ public final class IntervalCondition implements RunCondition {
         }
     }
 
+    /** Slow writes before the work must not count towards the interval. */
+    @Override
+    public void workBegins() {
+        seen = new Seen(written, client.time().nanos(), true);
+    }
+
     @Override
     public void runEnded() throws InterruptedException {
         if (countsFromEnd) {
@@ -73,6 +80,7 @@ public final class IntervalCondition implements RunCondition {
         String text = HEADER + hold.token() + " " + Instant.now().toEpochMilli();
         long now = client.time().nanos();
         record.write(hold, text, JobRecord.retention(interval));
+        written = text;
         seen = new Seen(text, now, true);
     }
 
@@ -84,20 +92,22 @@ public final class IntervalCondition implements RunCondition {
         return left.isZero();
     }
 
+    /** Returns the writer's wall clock in a record, or empty if the text is not such a record. */
+    static Optional<Instant> writtenAt(String text) {
+        Matcher fields = FORMAT.matcher(text);
+        return fields.matches() ? Optional.of(Instant.ofEpochMilli(Long.parseLong(fields.group(1)))) : Optional.empty();
+    }
+
     private Duration remaining(AttachedValue value) {
-        Matcher fields = FORMAT.matcher(value.text());
-        if (!fields.matches()) {
-            throw record.foreignValue();
-        }
+        Instant writtenAt = writtenAt(value.text()).orElseThrow(record::foreignValue);
         Seen last = seen;
         if (!last.text.equals(value.text())) {
             last = new Seen(value.text(), client.time().nanos(), false);
             seen = last;
         }
-        Duration recorded = client.backendHasClock()
-                ? value.age()
-                : Duration.between(Instant.ofEpochMilli(Long.parseLong(fields.group(1))), Instant.now());
-        Duration age = Collections.max(List.of(recorded, client.since(last.since)));
+        Duration recorded = client.backendHasClock() ? value.age() : Duration.between(writtenAt, Instant.now());
+        Duration seenFor = client.since(last.since);
+        Duration age = last.own ? seenFor : Collections.max(List.of(recorded, seenFor));
         // A scheduler that was held up makes its missed calls in a burst, of which only the first is to run.
         Duration required = last.own ? interval.dividedBy(2) : interval;
         return age.compareTo(required) >= 0 ? Duration.ZERO : interval.minus(age);

@@ -32,7 +32,7 @@ final class JobExecution {
 
     /** Runs the work, and then the release, which may discover that the hold was lost during the work. */
     <X extends Throwable> void run(LockJob.Work<X> work, Runnable release) throws X {
-        attempt(() -> run.recordStart(hold.token()));
+        attempt(() -> run.recordStart(hold.token()).ifPresent(this::warnIfDead));
         try {
             hold.check();
             work.run(hold);
@@ -41,6 +41,17 @@ final class JobExecution {
             throw failure;
         }
         finish(null, release);
+    }
+
+    /** A job that runs often is in the state of a dead run too briefly for monitoring to see it. */
+    private void warnIfDead(JobRun previous) {
+        if (previous.ending() == JobRun.Ending.DIED) {
+            LOG.log(
+                    Level.WARNING,
+                    "The job's previous run has died, and may not have finished its work. name=" + hold.name()
+                            + " holder=" + previous.holder() + " startedAt="
+                            + previous.timing().startedAt());
+        }
     }
 
     /** The end precedes the release, because readers regard a start without a grant as dead. */

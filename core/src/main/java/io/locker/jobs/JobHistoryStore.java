@@ -41,13 +41,15 @@ public final class JobHistoryStore {
      *
      * @param start the start, with its age at the time of this call
      * @param schedule the job's schedule, or empty to keep the recorded one
+     * @return the preceding run, if there is one
      * @throws InterruptedException if interrupted while another client updates the history
      */
-    void addStart(JobStart start, Optional<JobSchedule> schedule) throws InterruptedException {
+    Optional<JobRun> addStart(JobStart start, Optional<JobSchedule> schedule) throws InterruptedException {
         long calledAt = client.time().nanos();
         try (Hold hold = record.acquire()) {
             JobHistory history = withDeadRunsEnded(scheduled(current(hold), schedule));
             write(hold, history.with(start.withAge(start.age().plus(client.since(calledAt)))));
+            return history.runs().stream().findFirst();
         }
     }
 

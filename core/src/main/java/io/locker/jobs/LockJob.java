@@ -9,6 +9,7 @@ import io.locker.api.JobInfo;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.api.Waiting;
+import io.locker.internal.LogThrottle;
 import io.locker.spi.Capability;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,6 +23,7 @@ public final class LockJob implements DistributedJob {
     private final LockName name;
     private final AcquireOptions options;
     private final JobHistoryStore history;
+    private final LogThrottle clockWarnings = new LogThrottle();
 
     /**
      * The work of a job, which may throw whatever an intercepted method throws.
@@ -114,11 +116,14 @@ public final class LockJob implements DistributedJob {
 
     /** A program that ends after this call would never watch a dead holder for a whole lease. */
     private <X extends Exception> boolean runTick(
-            RunCondition tick, Supplier<Optional<JobSchedule>> schedule, LockedAction<X> work)
+            TickCondition tick, Supplier<Optional<JobSchedule>> schedule, LockedAction<X> work)
             throws X, InterruptedException {
         Work<X> body = Objects.requireNonNull(work, "work")::run;
         return runIf(tick, schedule, body)
-                || (tick.isDue() && client.expireDeadSessions(name) && runIf(tick, schedule, body));
+                || (tick.wasLeftOpen()
+                        && tick.isDue()
+                        && client.expireDeadSessions(name)
+                        && runIf(tick, schedule, body));
     }
 
     /**
@@ -140,7 +145,11 @@ public final class LockJob implements DistributedJob {
                 return false;
             }
             JobExecution execution = execution(hold, schedule);
-            execution.run(work, () -> endAndRelease(condition, execution, hold));
+            Work<X> announced = held -> {
+                condition.workBegins();
+                work.run(held);
+            };
+            execution.run(announced, () -> endAndRelease(condition, execution, hold));
             return true;
         }
     }
@@ -173,8 +182,8 @@ public final class LockJob implements DistributedJob {
     }
 
     /** Returns the condition for one tick; {@code next} is the same tick if no later one is known. No I/O. */
-    public RunCondition onceFor(Instant tick, Instant next) {
-        return new TickCondition(new JobRecord(client, name, JobRecordKind.TICKS), tick, next);
+    public TickCondition onceFor(Instant tick, Instant next) {
+        return new TickCondition(client, name, tick, next, clockWarnings);
     }
 
     /** Returns the condition for a fixed rate, or for a fixed delay if the interval counts from a run's end. No I/O. */

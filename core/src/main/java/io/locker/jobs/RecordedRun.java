@@ -26,11 +26,11 @@ public final class RecordedRun {
         startedAt = client.time().nanos();
     }
 
-    /** Records the start. The caller holds the job's lock with the given token. */
-    public void recordStart(FencingToken token) throws InterruptedException {
+    /** Records the start, and returns the preceding run. The caller holds the job's lock with the given token. */
+    public Optional<JobRun> recordStart(FencingToken token) throws InterruptedException {
         grant = token;
         try {
-            history.addStart(
+            return history.addStart(
                     new JobStart(client.holder(), token, Instant.now(), Duration.ZERO, Liveness.ALIVE), schedule.get());
         } finally {
             startedAt = client.time().nanos();

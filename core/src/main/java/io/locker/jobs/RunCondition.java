@@ -9,6 +9,9 @@ public interface RunCondition {
     /** Checks again and, if the run is due, records that it has started. The caller holds the job's lock. */
     boolean claim() throws InterruptedException;
 
+    /** Called just before the work of a claimed run begins. No I/O. */
+    default void workBegins() {}
+
     /** Called after a claimed run has ended, if it still holds the job's lock. */
     default void runEnded() throws InterruptedException {}
 }

@@ -29,7 +29,15 @@ final class StartedTicks {
     private record Range(long first, long last, long next) {}
 
     boolean contains(long tick) {
-        return ranges.stream().anyMatch(range -> range.first <= tick && tick <= range.last);
+        return endOfRangeWith(tick).isPresent();
+    }
+
+    /** Returns the last tick of the range that contains the given one. */
+    Optional<Long> endOfRangeWith(long tick) {
+        return ranges.stream()
+                .filter(range -> range.first <= tick && tick <= range.last)
+                .map(Range::last)
+                .findFirst();
     }
 
     /** Adds a tick that is not contained yet. */

@@ -26,11 +26,9 @@ final class JobAwareScheduler implements TaskScheduler {
 
     @Override
     public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-        if (!jobs.recognize(task)) {
-            return scheduler.schedule(task, trigger);
-        }
-        CronJobTask ticking = new CronJobTask(task, jobs, trigger);
-        return scheduler.schedule(ticking, ticking::nextTick);
+        return jobs.recognize(task)
+                ? new CronJobTask(task, jobs, scheduler, trigger).start()
+                : scheduler.schedule(task, trigger);
     }
 
     @Override

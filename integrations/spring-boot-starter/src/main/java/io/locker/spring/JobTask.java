@@ -17,6 +17,10 @@ abstract class JobTask implements SchedulingAwareRunnable {
         this.jobs = jobs;
     }
 
+    JobTask(JobTask other) {
+        this(other.task, other.jobs);
+    }
+
     /** Calls the method, whose job starts only on the given condition. */
     final void fire(Function<JobMethod, RunCondition> condition) {
         jobs.fire(task, condition);

@@ -3,6 +3,7 @@ package io.locker.spring;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.jobs.RunCondition;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +68,7 @@ final class ScheduledJobs {
         beans.registerSingleton(ObjectUtils.identityToString(this), configurer);
         if (!jobs.isEmpty()) {
             beans.getBeanProvider(ApplicationEventMulticaster.class)
-                    .ifUnique(events -> events.addApplicationListener(new StartCheck()));
+                    .ifUnique(events -> events.addApplicationListener(new StartCheck(beans)));
         }
     }
 
@@ -125,8 +126,21 @@ final class ScheduledJobs {
 
     /** Fails the start if a job's task was disguised, because every instance would run each of its ticks. */
     private final class StartCheck implements ApplicationListener<ContextRefreshedEvent> {
+        private final ConfigurableListableBeanFactory beans;
+
+        StartCheck(ConfigurableListableBeanFactory beans) {
+            this.beans = beans;
+        }
+
         @Override
         public void onApplicationEvent(ContextRefreshedEvent event) {
+            if (!beans.equals(event.getApplicationContext().getAutowireCapableBeanFactory())) {
+                return; // a child context
+            }
+            if (registrars.isEmpty()) {
+                System.getLogger(Locked.class.getName())
+                        .log(Level.WARNING, "No scheduler runs the jobs; add @EnableScheduling. jobs=" + jobs.keySet());
+            }
             for (JobMethod job : jobs.values()) {
                 if (sawOtherTask && job.timetable().isEnabled() && !recognized.contains(job)) {
                     throw LockedMethod.refusal(

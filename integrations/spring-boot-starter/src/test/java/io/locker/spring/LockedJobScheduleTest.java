@@ -4,6 +4,8 @@ import static io.locker.spring.JobCluster.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.JobState;
+import io.locker.jobs.LockJob;
+import io.locker.jobs.RunCondition;
 import io.locker.spring.JobCluster.Instance;
 import io.locker.spring.JobCluster.Reporter;
 import java.time.Duration;
@@ -11,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,6 +88,45 @@ class LockedJobScheduleTest {
         runs.clear();
         cluster.runUntil(130);
         assertThat(runs).containsExactly(60L, 120L);
+    }
+
+    @Test
+    void ticksThatRanEarlyAreSkippedLoudlyUntilForgotten() throws InterruptedException {
+        Instance ahead = cluster.start(Hourly.class);
+        IntStream.range(0, 9).forEach(hour -> ahead.scheduler().tick());
+        ahead.context().close();
+        cluster.start(Hourly.class);
+        runs.clear();
+        LoggedWarnings log = new LoggedWarnings("io.locker.jobs");
+        cluster.runUntil(130);
+        log.close();
+        assertThat(log.containing("--forget")).hasSize(2);
+        assertThat(cluster.inspect("job").state()).isEqualTo(JobState.OVERDUE);
+
+        cluster.locks.locker().job("job").forget();
+        cluster.runUntil(190);
+        assertThat(runs).containsExactly(180L);
+    }
+
+    @Test
+    void twoTicksThatAreOfferedAtOnceBothRun() {
+        ManualScheduler behind = cluster.start(Hourly.class).scheduler();
+        ManualScheduler ahead =
+                cluster.start(START.plusSeconds(3_600), Hourly.class).scheduler();
+        cluster.reports.during = behind::tick;
+        ahead.tick();
+        cluster.reports.during = () -> {};
+        cluster.runUntil(20);
+        assertThat(runs).hasSize(2);
+    }
+
+    @Test
+    void aTickDoesNotWaitForALongRun() {
+        ManualScheduler scheduler = cluster.start(Hourly.class).scheduler();
+        cluster.locks.holdElsewhere("job");
+        IntStream.range(0, 5).forEach(attempt -> scheduler.tick());
+        assertThat(scheduler.now).isBefore(START.plusSeconds(3_601));
+        assertThat(scheduler.nextCall()).contains(START.plusSeconds(7_200));
     }
 
     static class Several extends Reporter {
@@ -180,6 +222,16 @@ class LockedJobScheduleTest {
         first.context().close();
         cluster.runUntil(250);
         assertThat(runs).containsExactly(0L, 80L, 160L, 240L);
+    }
+
+    @Test
+    void slowWritesBeforeARunDoNotShortenTheInterval() throws InterruptedException {
+        RunCondition hourly = LockJob.of(cluster.locks.locker().job("job")).every(Duration.ofHours(1), false);
+        assertThat(hourly.claim()).isTrue();
+        cluster.skip(50);
+        hourly.workBegins();
+        cluster.skip(10);
+        assertThat(hourly.isDue()).isFalse();
     }
 
     @Test

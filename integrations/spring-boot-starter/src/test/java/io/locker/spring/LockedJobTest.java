@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.FencingToken;
 import io.locker.api.JobInfo;
 import io.locker.api.JobState;
 import io.locker.api.LockLostException;
+import io.locker.jobs.LockJob;
 import io.locker.spring.JobCluster.Instance;
 import io.locker.spring.JobCluster.Reporter;
 import io.locker.spring.LockedJobScheduleTest.Hourly;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -171,7 +175,7 @@ class LockedJobTest {
         Instance instance = cluster.start(LockedTransactionTest.Database.class, Guarded.class);
         instance.scheduler().tick();
         new JdbcTemplate(instance.context().getBean(DataSource.class))
-                .update("update locker_fence set token = ?", Long.MAX_VALUE);
+                .update("update locker_guard set token = ?", Long.MAX_VALUE);
         instance.scheduler().tick();
 
         assertThat(runs).hasSize(1);
@@ -328,6 +332,52 @@ class LockedJobTest {
     void twoMethodsCannotShareAName() {
         assertThatThrownBy(() -> cluster.start(Hourly.class, Counting.class))
                 .hasMessageContainingAll("Hourly.run", "Counting.purge");
+    }
+
+    static class Inheriting extends Hourly {}
+
+    @Test
+    void anInheritedJobRunsButNotInTwoClasses() {
+        cluster.start(Inheriting.class);
+        cluster.start(Inheriting.class);
+        cluster.runUntil(70);
+        assertThat(runs).containsExactly(60L);
+        assertThatThrownBy(() -> cluster.start(Hourly.class, Inheriting.class)).hasMessageContaining("same job name");
+    }
+
+    @Test
+    void aSecondBeanAndAChildContextAddNoRun() {
+        AnnotationConfigApplicationContext parent =
+                cluster.start(Hourly.class, OnlyLocked.class).context();
+        parent.registerBean("second", Hourly.class);
+        parent.getBean("second");
+        try (AnnotationConfigApplicationContext child = new AnnotationConfigApplicationContext()) {
+            child.setParent(parent);
+            child.refresh();
+            cluster.runUntil(70);
+        }
+        assertThat(runs).containsExactly(60L);
+    }
+
+    @Test
+    void aJobCanBeCalledWhereSchedulingIsOff() {
+        LoggedWarnings log = new LoggedWarnings();
+        try (TestApplication application = new TestApplication(Counting.class)) {
+            assertThat(application.bean(Counting.class).purge()).isOne();
+            assertThat(log.containing("@EnableScheduling")).hasSize(1);
+        } finally {
+            log.close();
+        }
+    }
+
+    @Test
+    void theRunAfterADeadOneWarnsOnce() throws InterruptedException {
+        LockJob.of(cluster.locks.locker().job("job")).newRun(Optional::empty).recordStart(new FencingToken(1));
+        cluster.start(Hourly.class);
+        LoggedWarnings log = new LoggedWarnings("io.locker.jobs");
+        cluster.runUntil(130);
+        log.close();
+        assertThat(log.containing("has died")).hasSize(1);
     }
 
     static class Disguising implements SchedulingConfigurer {

@@ -8,11 +8,16 @@ import java.util.logging.Logger;
 
 /** Collects the warnings of {@link Locked} on the test's own thread, until it is closed. */
 final class LoggedWarnings extends Handler {
-    private final Logger logger = Logger.getLogger(Locked.class.getName());
+    private final Logger logger;
     private final Thread thread = Thread.currentThread();
     private final List<String> messages = new ArrayList<>();
 
     LoggedWarnings() {
+        this(Locked.class.getName());
+    }
+
+    LoggedWarnings(String name) {
+        logger = Logger.getLogger(name);
         logger.addHandler(this);
     }
 

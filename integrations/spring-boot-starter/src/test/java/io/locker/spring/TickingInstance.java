@@ -46,17 +46,30 @@ class TickingInstance {
         }
     }
 
-    /** Spring's scheduler, which also notes the tick that it has planned. */
+    /** Spring's scheduler with one thread, which notes the tick of each call and of each further attempt. */
     @SuppressWarnings("serial")
     static final class ObservedScheduler extends ThreadPoolTaskScheduler {
+        private volatile long planned;
+
         @Override
         public @Nullable ScheduledFuture<?> schedule(Runnable task, Trigger trigger) {
-            return super.schedule(task, context -> {
-                System.out.println("tick " + tick);
+            return super.schedule(() -> call(task, planned), context -> {
+                System.out.println("tick " + planned);
                 Instant next = Objects.requireNonNull(trigger.nextExecution(context));
-                tick = next.getEpochSecond();
+                planned = next.getEpochSecond();
                 return next;
             });
+        }
+
+        @Override
+        public ScheduledFuture<?> schedule(Runnable attempt, Instant start) {
+            long same = tick;
+            return super.schedule(() -> call(attempt, same), start);
+        }
+
+        private static void call(Runnable task, long number) {
+            tick = number;
+            task.run();
         }
     }
 
