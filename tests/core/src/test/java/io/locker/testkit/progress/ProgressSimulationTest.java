@@ -75,7 +75,8 @@ final class ProgressSimulationTest {
     @Test
     void aSeedGivesTheSameRunEachTime() {
         ProgressCheck check = ProgressCheck.HAND_OVER_IS_QUICK;
+        double first = check.run(7, Store.POLLED, Bug.NONE);
 
-        assertThat(check.run(7, Store.POLLED, Bug.NONE)).isEqualTo(check.run(7, Store.POLLED, Bug.NONE));
+        assertThat(check.run(7, Store.POLLED, Bug.NONE)).isEqualTo(first);
     }
 }

@@ -126,7 +126,7 @@ final class TroubledStoreTest {
     }
 
     @Test
-    void aKeyThatAnotherClientDeletedIsWrittenInOneCallIfEachWriteTakesTwoSeconds() {
+    void oneCallRecreatesADeletedKeyIfEachWriteTakesTwoSeconds() {
         StoreBackend client = openSlow(0, 2_000);
         VersionedScene.write(client, NAME, "held");
         VersionedScene.write(client, NAME, null);
