@@ -8,16 +8,24 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The results of {@linkplain BackendProvider#examine examining} a backend, which {@code locker doctor} prints. This
  * class evaluates versions, clocks and certificates itself, so that the same limits apply to all backends.
+ *
+ * <p>The results add up to one {@linkplain #answer answer} to each {@link Question}. A finding always decides its
+ * question. An answer is sound only if the backend {@linkplain #claim claims} the question, has a sound result for it,
+ * and has left no part of it unchecked.
  *
  * <p>A detail is one sentence, followed by {@code key=value} fields. No text may contain a password. This class is not
  * thread-safe.
@@ -25,11 +33,21 @@ import java.util.regex.Pattern;
 public final class Checkup {
     private static final Duration MAX_SKEW = Duration.ofSeconds(1);
     private static final Duration RENEW_WITHIN = Duration.ofDays(14);
+    private static final int FULL_PERCENT = 90;
+    private static final long AMPLE_BYTES = 1L << 30;
     private static final Pattern VERSION = Pattern.compile("[0-9]{1,6}(\\.[0-9]{1,6}){0,3}");
 
     private final Clock wallClock;
-    private final List<Result> results = new ArrayList<>();
-    private boolean setUp = true;
+    private final Evidence evidence;
+    private final @Nullable Question subject;
+
+    /** What a checkup shares with its views. */
+    private static final class Evidence {
+        final List<Result> results = new ArrayList<>();
+        final List<Answer> partialAnswers = new ArrayList<>();
+        final Set<Question> claims = EnumSet.noneOf(Question.class);
+        boolean setUp = true;
+    }
 
     /** The outcome of a check. */
     public enum Status {
@@ -70,12 +88,105 @@ public final class Checkup {
     }
 
     /**
+     * The answer to a question.
+     *
+     * @param question the question
+     * @param status the outcome
+     * @param detail what was observed, or why the question was not checked
+     * @param fix the action that an operator can take to resolve a finding; empty for other outcomes
+     */
+    public record Answer(Question question, Status status, String detail, String fix) {
+        /**
+         * Validates the components.
+         *
+         * @param question the question
+         * @param status the outcome
+         * @param detail what was observed
+         * @param fix the action that an operator can take
+         */
+        public Answer {
+            Objects.requireNonNull(question, "question");
+            Objects.requireNonNull(status, "status");
+            Objects.requireNonNull(detail, "detail");
+            Objects.requireNonNull(fix, "fix");
+        }
+    }
+
+    /**
      * Creates a checkup without results.
      *
      * @param wallClock the clock with which to compare the server's clock and the dates of certificates
      */
     public Checkup(Clock wallClock) {
-        this.wallClock = Objects.requireNonNull(wallClock, "wallClock");
+        this(Objects.requireNonNull(wallClock, "wallClock"), new Evidence(), null);
+    }
+
+    private Checkup(Clock wallClock, Evidence evidence, @Nullable Question subject) {
+        this.wallClock = wallClock;
+        this.evidence = evidence;
+        this.subject = subject;
+    }
+
+    /**
+     * Declares that the backend can observe the answers to some questions, so that those answers can be sound.
+     *
+     * @param questions the questions, for each of which a test should plant a fault
+     */
+    public void claim(Question... questions) {
+        evidence.claims.addAll(List.of(Objects.requireNonNull(questions, "questions")));
+    }
+
+    /**
+     * Returns the questions that were claimed.
+     *
+     * @return an unmodifiable set
+     */
+    public Set<Question> claims() {
+        return Set.copyOf(evidence.claims);
+    }
+
+    /**
+     * Returns a view of this checkup whose results count towards the given question. Without a view, a result counts
+     * towards the question that its check describes, such as {@link Question#SPACE} for {@link Check#CAPACITY}.
+     *
+     * @param question the question
+     * @return a view that shares all results with this checkup
+     */
+    public Checkup about(Question question) {
+        return new Checkup(wallClock, evidence, Objects.requireNonNull(question, "question"));
+    }
+
+    /**
+     * Records why the results do not settle a question. Its answer is then a finding or not checked.
+     *
+     * @param question the question
+     * @param reason the reason
+     */
+    public void leaveOpen(Question question, String reason) {
+        Objects.requireNonNull(reason, "reason");
+        evidence.partialAnswers.add(new Answer(question, Status.NOT_CHECKED, reason, ""));
+    }
+
+    private void add(Result result) {
+        evidence.results.add(result);
+        Question question = subject != null ? subject : questionOf(result);
+        if (question != null) {
+            evidence.partialAnswers.add(new Answer(question, result.status(), result.detail(), result.fix()));
+        }
+    }
+
+    private static @Nullable Question questionOf(Result result) {
+        return switch (result.check()) {
+            case ACQUIRE -> Question.LOCK_NOW;
+            case DURABILITY -> Question.RESTART;
+            case REPLICATION -> Question.MEMBER_LOSS;
+            case CAPACITY -> Question.SPACE;
+            case EXCLUSION -> Question.ONE_STORE;
+            // These can prevent an acquire, but only an acquire shows that one succeeds.
+            case CONNECTION, VERSION, RIGHTS, HAND_OVER ->
+                result.weakens().equals(Optional.of(Guarantee.PROGRESS)) ? Question.LOCK_NOW : null;
+            case WAKE_UPS, CLOCK, CERTIFICATE -> null;
+        };
     }
 
     /**
@@ -85,7 +196,7 @@ public final class Checkup {
      * @param detail a description of what the check observed
      */
     public void sound(Check check, String detail) {
-        results.add(new Result(check, Status.SOUND, detail, Optional.empty(), ""));
+        add(new Result(check, Status.SOUND, detail, Optional.empty(), ""));
     }
 
     /**
@@ -98,7 +209,7 @@ public final class Checkup {
      */
     public void finding(Check check, String detail, Guarantee weakens, String fix) {
         Objects.requireNonNull(weakens, "weakens");
-        results.add(new Result(check, Status.FINDING, detail, Optional.of(weakens), fix));
+        add(new Result(check, Status.FINDING, detail, Optional.of(weakens), fix));
     }
 
     /**
@@ -108,7 +219,7 @@ public final class Checkup {
      * @param detail the reason
      */
     public void notChecked(Check check, String detail) {
-        results.add(new Result(check, Status.NOT_CHECKED, detail, Optional.empty(), ""));
+        add(new Result(check, Status.NOT_CHECKED, detail, Optional.empty(), ""));
     }
 
     /**
@@ -225,9 +336,106 @@ public final class Checkup {
         }
     }
 
+    /**
+     * Checks a store that needs a majority of its members.
+     *
+     * @param voters the number of members that vote, including those that are down
+     * @param down the members that do not serve; the caller must have observed that all others do
+     */
+    public void majority(int voters, List<String> down) {
+        if (!Objects.requireNonNull(down, "down").isEmpty()) {
+            membersDown(down);
+        } else if (voters == 2) {
+            finding(
+                    Check.REPLICATION,
+                    "A cluster of two members becomes unavailable if either member fails.",
+                    Guarantee.PROGRESS,
+                    "Add a third member.");
+        } else {
+            sound(
+                    Check.REPLICATION,
+                    "All members are running. members=" + voters + " failuresTolerated=" + (voters - 1) / 2);
+            if (voters < 2) {
+                leaveOpen(Question.MEMBER_LOSS, "The store has one member, so there is no failover to check.");
+            }
+        }
+    }
+
+    /**
+     * Records a finding if any member of the store is down.
+     *
+     * @param down the members that do not serve; may be empty
+     */
+    public void membersDown(List<String> down) {
+        if (!Objects.requireNonNull(down, "down").isEmpty()) {
+            finding(
+                    Check.REPLICATION,
+                    "Some members are down or cannot be reached. down=" + down,
+                    Guarantee.PROGRESS,
+                    "Start or reconnect these members before you stop another. Remove a retired member from the"
+                            + " cluster and from the address.");
+        }
+    }
+
+    /**
+     * Checks a quota, which is a finding once nine tenths are used.
+     *
+     * @param source fields that identify the quota, such as {@code quota=leases}
+     * @param used the amount in use
+     * @param limit the amount at which the store refuses new locks, in the same unit
+     * @param fix the action that an operator can take
+     */
+    public void quota(String source, long used, long limit, String fix) {
+        Objects.requireNonNull(fix, "fix");
+        String fields = " " + Objects.requireNonNull(source, "source") + " used=" + used + " limit=" + limit;
+        if (used * 100.0 >= (double) limit * FULL_PERCENT) {
+            finding(
+                    Check.CAPACITY,
+                    "The store is near its quota, at which it refuses new locks." + fields,
+                    Guarantee.PROGRESS,
+                    fix);
+        } else {
+            sound(Check.CAPACITY, "The quota has room." + fields);
+        }
+    }
+
+    /**
+     * Checks a disk, which is a finding if it {@linkplain #isNearlyFull is nearly full}.
+     *
+     * @param source fields that identify the disk, such as {@code server=host:27017}
+     * @param free the usable bytes
+     * @param size the size in bytes; zero or less if it is unknown
+     */
+    public void disk(String source, long free, long size) {
+        Objects.requireNonNull(source, "source");
+        String fields = " " + source + " freeBytes=" + free + " sizeBytes=" + size;
+        if (size <= 0) {
+            leaveOpen(Question.SPACE, "The store does not report its disk space. " + source);
+        } else if (isNearlyFull(free, size)) {
+            finding(
+                    Check.CAPACITY,
+                    "The disk is full or nearly full." + fields,
+                    Guarantee.PROGRESS,
+                    "Delete other files from the disk, or enlarge it.");
+        } else {
+            sound(Check.CAPACITY, "The disk has room." + fields);
+        }
+    }
+
+    /**
+     * Returns whether less than a tenth of a disk, and less than 1 GiB, is free.
+     *
+     * @param free the usable bytes
+     * @param size the size in bytes; zero or less if it is unknown
+     * @return false if the disk has room, or its size is unknown
+     */
+    public static boolean isNearlyFull(long free, long size) {
+        return size > 0 && free < Math.min(size / 10, AMPLE_BYTES);
+    }
+
     /** Records that the first acquire would create persistent resources, such as tables or a topic. */
     public void reportNotSetUp() {
-        setUp = false;
+        evidence.setUp = false;
     }
 
     /**
@@ -236,7 +444,7 @@ public final class Checkup {
      * @return true unless {@link #reportNotSetUp} was called
      */
     public boolean isSetUp() {
-        return setUp;
+        return evidence.setUp;
     }
 
     /**
@@ -245,6 +453,40 @@ public final class Checkup {
      * @return an unmodifiable list, in the order of {@link Check}
      */
     public List<Result> results() {
-        return results.stream().sorted(Comparator.comparing(Result::check)).toList();
+        return evidence.results.stream()
+                .sorted(Comparator.comparing(Result::check))
+                .toList();
+    }
+
+    /**
+     * Returns the answer that the results so far give to a question.
+     *
+     * @param question the question
+     * @return the first finding, or else the first reason for not checking, or else the last sound result
+     */
+    public Answer answer(Question question) {
+        Objects.requireNonNull(question, "question");
+        return parts(question, Status.FINDING)
+                .findFirst()
+                .or(() -> parts(question, Status.NOT_CHECKED).findFirst())
+                .or(() -> parts(question, Status.SOUND)
+                        .reduce((earlier, later) -> later)
+                        .filter(sound -> evidence.claims.contains(question)))
+                .orElseGet(() -> new Answer(question, Status.NOT_CHECKED, unobserved(question), ""));
+    }
+
+    private Stream<Answer> parts(Question question, Status status) {
+        return evidence.partialAnswers.stream().filter(part -> part.question() == question && part.status() == status);
+    }
+
+    private static String unobserved(Question question) {
+        return switch (question) {
+            case LOCK_NOW -> "No lock was tried.";
+            case RESTART -> "The checks do not show whether the store syncs each grant to disk.";
+            case MEMBER_LOSS -> "The checks do not show whether another member would take over.";
+            case SPACE -> "The checks do not show the store's free space.";
+            case DELETION -> "The checks do not show clean-up jobs, or who else may delete the records.";
+            case ONE_STORE -> "No second host was compared with the first.";
+        };
     }
 }

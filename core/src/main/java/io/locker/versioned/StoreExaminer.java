@@ -7,6 +7,7 @@ import io.locker.spi.ChangeFeed;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import io.locker.spi.ServerClock;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Put;
@@ -48,7 +49,8 @@ final class StoreExaminer {
                     "The user lacks a right that a client needs. cause=" + e.getMessage(),
                     Guarantee.PROGRESS,
                     "Allow the user to read, list, create, update and delete Locker's items.");
-            checkup.notChecked(Check.EXCLUSION, "Testing conditional writes needs the right to write.");
+            checkup.about(Question.LOCK_NOW)
+                    .notChecked(Check.EXCLUSION, "Testing conditional writes needs the right to write.");
             return;
         }
         checkup.sound(Check.RIGHTS, "The user may read, list, write and delete.");
@@ -58,14 +60,16 @@ final class StoreExaminer {
     private void checkConditions() {
         Optional<String> fault = ConditionProbe.findFault(store, request);
         if (fault.isEmpty()) {
-            checkup.sound(Check.EXCLUSION, "The server enforces the conditions of writes and deletes.");
+            checkup.about(Question.LOCK_NOW)
+                    .sound(Check.EXCLUSION, "The server enforces the conditions of writes and deletes.");
         } else {
-            checkup.finding(
-                    Check.EXCLUSION,
-                    "The server does not enforce conditional writes, so clients refuse it. fault=\"" + fault.get()
-                            + "\"",
-                    Guarantee.LINEARIZABLE,
-                    "Upgrade or replace the server.");
+            checkup.about(Question.LOCK_NOW)
+                    .finding(
+                            Check.EXCLUSION,
+                            "The server does not enforce conditional writes, so clients refuse it. fault=\""
+                                    + fault.get() + "\"",
+                            Guarantee.LINEARIZABLE,
+                            "Upgrade or replace the server.");
         }
     }
 

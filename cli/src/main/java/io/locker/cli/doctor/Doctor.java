@@ -77,7 +77,12 @@ public final class Doctor {
             fillIn(ALWAYS_LISTED, "The backend could not be used.");
         }
         return new DoctorReport(
-                CliLockerFactory.displayAddress(at), CliLockerFactory.address(at), checkup.results(), failureCode);
+                CliLockerFactory.displayAddress(at), CliLockerFactory.address(at), checkup, failureCode);
+    }
+
+    /** Returns the results of the last run. */
+    Checkup checkup() {
+        return checkup;
     }
 
     private Checkup examine() {
@@ -88,7 +93,7 @@ public final class Doctor {
 
     /** The backend's own checks may already have shown that the hosts are separate. */
     private void tryEachHost(String name, boolean mayCreate) {
-        if (!has(Check.EXCLUSION)) {
+        if (!exclusionFails()) {
             try (HostTrial trial = new HostTrial(name, checkup)) {
                 trial.run(
                         HostTrial.split(BackendUri.parse(CliLockerFactory.address(at))),
@@ -115,6 +120,10 @@ public final class Doctor {
 
     private boolean findsSeparateHosts(String name) {
         tryEachHost(name, false);
+        return exclusionFails();
+    }
+
+    private boolean exclusionFails() {
         return checkup.results().stream()
                 .anyMatch(result -> result.check() == Check.EXCLUSION && result.status() == Checkup.Status.FINDING);
     }

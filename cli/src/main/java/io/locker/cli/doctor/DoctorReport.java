@@ -3,13 +3,17 @@ package io.locker.cli.doctor;
 import io.locker.cli.support.ArgumentRedactor;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.SafeText;
+import io.locker.spi.Checkup;
+import io.locker.spi.Checkup.Answer;
 import io.locker.spi.Checkup.Result;
 import io.locker.spi.Checkup.Status;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import io.locker.ui.text.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The results of {@code locker doctor}, as text, as JSON and as an exit code. */
 public final class DoctorReport {
@@ -18,6 +22,7 @@ public final class DoctorReport {
     private final String shownAddress;
     private final String secretAddress;
     private final List<Result> results;
+    private final List<Answer> answers;
     private final int failureCode;
 
     /**
@@ -27,10 +32,11 @@ public final class DoctorReport {
      * @param secretAddress the address as given, which is removed from any detail that quotes it
      * @param failureCode the exit code if the backend could not be used, and otherwise 0
      */
-    DoctorReport(String shownAddress, String secretAddress, List<Result> results, int failureCode) {
+    DoctorReport(String shownAddress, String secretAddress, Checkup checkup, int failureCode) {
         this.shownAddress = shownAddress;
         this.secretAddress = secretAddress;
-        this.results = List.copyOf(results);
+        results = checkup.results();
+        answers = Stream.of(Question.values()).map(checkup::answer).toList();
         this.failureCode = failureCode;
     }
 
@@ -54,21 +60,43 @@ public final class DoctorReport {
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (Result result : results) {
-            String status = switch (result.status()) {
-                case SOUND -> "sound";
-                case FINDING -> "FINDING";
-                case NOT_CHECKED -> "not checked";
-            };
-            lines.add(ROW.formatted(status, word(result.check()), detail(result)));
+            lines.add(ROW.formatted(label(result.status()), word(result.check()), redacted(result.detail())));
             result.weakens().ifPresent(guarantee -> {
                 lines.add(ROW.formatted("", "", "Weakens: " + describe(guarantee)));
                 lines.add(ROW.formatted("", "", "Fix: " + result.fix()));
             });
         }
         lines.add("");
+        answers.forEach(answer -> lines.add(line(answer)));
+        lines.add("");
         lines.add("findings=" + count(Status.FINDING) + " notChecked=" + count(Status.NOT_CHECKED) + " address="
                 + shownAddress);
         return lines.stream().map(SafeText::of).toList();
+    }
+
+    /** The results above already give the details of the other outcomes. */
+    private String line(Answer answer) {
+        String line = "%-45s %s".formatted(wording(answer.question()), label(answer.status()));
+        return answer.status() == Status.NOT_CHECKED ? line + ": " + redacted(answer.detail()) : line;
+    }
+
+    private static String label(Status status) {
+        return switch (status) {
+            case SOUND -> "sound";
+            case FINDING -> "FINDING";
+            case NOT_CHECKED -> "not checked";
+        };
+    }
+
+    private static String wording(Question question) {
+        return switch (question) {
+            case LOCK_NOW -> "Can a lock be taken now?";
+            case RESTART -> "Does it survive a restart?";
+            case MEMBER_LOSS -> "Does it survive the loss of one more member?";
+            case SPACE -> "Is space or a quota running out?";
+            case DELETION -> "Can something else delete Locker's records?";
+            case ONE_STORE -> "Do all addresses lead to one store?";
+        };
     }
 
     /**
@@ -82,6 +110,7 @@ public final class DoctorReport {
                 .put("findings", count(Status.FINDING))
                 .put("notChecked", count(Status.NOT_CHECKED))
                 .put("results", results.stream().map(this::json).toList())
+                .put("answers", answers.stream().map(this::json).toList())
                 .toString();
     }
 
@@ -89,14 +118,22 @@ public final class DoctorReport {
         JsonObject json = new JsonObject()
                 .put("check", word(result.check()))
                 .put("status", word(result.status()))
-                .put("detail", detail(result));
+                .put("detail", redacted(result.detail()));
         result.weakens()
                 .ifPresent(guarantee -> json.put("weakens", word(guarantee)).put("fix", result.fix()));
         return json;
     }
 
-    private String detail(Result result) {
-        return ArgumentRedactor.redact(result.detail(), secretAddress).replace('\n', ' ');
+    private JsonObject json(Answer answer) {
+        JsonObject json = new JsonObject()
+                .put("question", word(answer.question()))
+                .put("status", word(answer.status()))
+                .put("detail", redacted(answer.detail()));
+        return answer.status() == Status.FINDING ? json.put("fix", answer.fix()) : json;
+    }
+
+    private String redacted(String detail) {
+        return ArgumentRedactor.redact(detail, secretAddress).replace('\n', ' ');
     }
 
     private long count(Status status) {

@@ -10,6 +10,7 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -64,6 +65,7 @@ final class HostTrial implements AutoCloseable {
     /** Records the results. It does nothing for a single host. */
     <A> void run(Map<String, A> addresses, Function<A, Locker> opener) {
         if (addresses.size() > 1) {
+            checkup.claim(Question.ONE_STORE);
             addresses.forEach((host, address) -> {
                 try {
                     clients.add(opener.apply(address));

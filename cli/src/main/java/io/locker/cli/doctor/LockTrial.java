@@ -9,6 +9,7 @@ import io.locker.spi.Capability;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
@@ -26,6 +27,7 @@ final class LockTrial {
     LockTrial(String name, Checkup checkup) {
         this.name = name;
         this.checkup = checkup;
+        checkup.claim(Question.LOCK_NOW);
     }
 
     void measureAcquire(Locker client) throws InterruptedException {
@@ -69,12 +71,13 @@ final class LockTrial {
         second.ifPresent(Hold::close);
         if (second.isPresent()) {
             held.check(); // A hold that was lost meanwhile proves nothing.
-            checkup.finding(
-                    Check.HAND_OVER,
-                    "Two clients held the lock at once. name=" + name,
-                    Guarantee.LINEARIZABLE,
-                    "Make sure that the address leads all clients to the same primary, and not to independent"
-                            + " servers.");
+            checkup.about(Question.ONE_STORE)
+                    .finding(
+                            Check.HAND_OVER,
+                            "Two clients held the lock at once. name=" + name,
+                            Guarantee.LINEARIZABLE,
+                            "Make sure that the address leads all clients to the same primary, and not to independent"
+                                    + " servers.");
         }
         return second.isEmpty();
     }

@@ -9,18 +9,23 @@ import io.locker.spi.Checkup;
 import io.locker.spi.Checkup.Result;
 import io.locker.spi.Checkup.Status;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import io.locker.testkit.Await;
+import io.locker.testkit.health.HealthContract;
+import io.locker.testkit.health.Plants;
+import io.locker.testkit.server.TestServers;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The trial with two clients, and the forms of the report. */
-final class DoctorTest {
+final class DoctorTest extends HealthContract {
     private final Checkup checkup = new Checkup(Clock.systemUTC());
 
     @Test
@@ -53,39 +58,43 @@ final class DoctorTest {
     void aFindingHasItsGuaranteeAndFixButNoPassword() {
         String address = "redis://:secret@cache";
         checkup.notChecked(Check.CLOCK, "No\u001b answer.");
-        assertThat(new DoctorReport("redis://cache", address, checkup.results(), 0).exitCode())
+        assertThat(new DoctorReport("redis://cache", address, checkup, 0).exitCode())
                 .isZero();
         checkup.finding(Check.WAKE_UPS, "Lost at " + address, Guarantee.PROMPT_WAKE_UP, "Connect directly.");
 
-        DoctorReport report = new DoctorReport("redis://cache", address, checkup.results(), 0);
+        DoctorReport report = new DoctorReport("redis://cache", address, checkup, 0);
 
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.lines())
-                .containsExactly(
+                .startsWith(
                         "FINDING      wake-ups     Lost at redis://***",
                         "                          Weakens: a waiter learns of a change at once",
                         "                          Fix: Connect directly.",
                         "not checked  clock        No? answer.",
                         "",
-                        "findings=1 notChecked=1 address=redis://cache");
+                        "Can a lock be taken now?                      not checked: No lock was tried.")
+                .hasSize(13)
+                .endsWith("", "findings=1 notChecked=1 address=redis://cache");
         assertThat(report.json().replace('"', '\''))
-                .isEqualTo("{'address':'redis://cache','findings':1,'notChecked':1,'results':[{'check':'wake-ups',"
+                .startsWith("{'address':'redis://cache','findings':1,'notChecked':1,'results':[{'check':'wake-ups',"
                         + "'status':'finding','detail':'Lost at redis://***','weakens':'prompt-wake-up',"
                         + "'fix':'Connect directly.'},{'check':'clock','status':'not-checked',"
-                        + "'detail':'No\\u001b answer.'}]}");
+                        + "'detail':'No\\u001b answer.'}],'answers':[{'question':'lock-now','status':'not-checked',");
     }
 
     @Test
+    @Plants(Question.ONE_STORE)
     void hostsThatGrantTheSameLockAreFound() {
         assertThat(tryHosts("memory:hosts", "memory:hosts")).containsExactly(Status.SOUND);
         assertThat(tryHosts("memory:hosts", "memory:others")).containsExactly(Status.FINDING);
     }
 
-    private static List<Status> tryHosts(String first, String second) {
+    private List<Status> tryHosts(String first, String second) {
         Checkup results = new Checkup(Clock.systemUTC());
         try (HostTrial trial = new HostTrial("scratch", results)) {
             trial.run(Map.of("a", first, "b", second), Locker::open);
         }
+        observe(results);
         return results.results().stream().map(Result::status).toList();
     }
 
@@ -102,5 +111,19 @@ final class DoctorTest {
                         .map(BackendUri::rest)
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(expected);
+    }
+
+    @Test
+    @Tag("ci")
+    @Plants(Question.LOCK_NOW)
+    void aStoreThatCannotBeOpenedGrantsNoLock() throws InterruptedException {
+        try (Locker locker = Locker.open("memory:")) {
+            new LockTrial("scratch", checkup).measureAcquire(locker);
+        }
+        observe(checkup);
+
+        Doctor doctor = new Doctor("postgresql://127.0.0.1:" + TestServers.freePort() + "/db");
+        assertThat(doctor.run("scratch", true).exitCode()).isEqualTo(69);
+        observe(doctor.checkup());
     }
 }
