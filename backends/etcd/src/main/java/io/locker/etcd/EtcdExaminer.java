@@ -11,6 +11,7 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
+import io.locker.spi.Question;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ final class EtcdExaminer {
     private EtcdExaminer() {}
 
     static void examine(OpenRequest request, Checkup checkup) {
+        checkup.claim(Question.MEMBER_LOSS, Question.SPACE);
         EtcdAddress address = EtcdAddress.of(request.uri(), PasswordSource.of(request));
         if (address.tls() != null) {
             List<HostPort> members = address.endpoints().stream()
@@ -30,7 +32,7 @@ final class EtcdExaminer {
         }
         try (EtcdClient client = EtcdClient.connect(address, request.requestTimeout(), request.time())) {
             checkup.sound(Check.CONNECTION, "A member accepts the login.");
-            checkup.sound(Check.REPLICATION, "A majority of the members confirmed a read.");
+            new EtcdMembers(address, request).examine(client, checkup);
             checkup.notChecked(
                     Check.DURABILITY,
                     "etcd syncs writes to disk unless it runs with --unsafe-no-fsync, which a client cannot detect.");

@@ -9,6 +9,8 @@ import io.locker.etcd.proto.LeaseRequest;
 import io.locker.etcd.proto.LeaseResponse;
 import io.locker.etcd.proto.LoginRequest;
 import io.locker.etcd.proto.LoginResponse;
+import io.locker.etcd.proto.MemberListRequest;
+import io.locker.etcd.proto.MemberListResponse;
 import io.locker.etcd.proto.RangeRequest;
 import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.StatusRequest;
@@ -49,6 +51,9 @@ final class EtcdMethods {
     static final MethodDescriptor<StatusRequest, StatusResponse> STATUS =
             unary("Maintenance/Status", StatusRequest.getDefaultInstance(), StatusResponse.getDefaultInstance());
 
+    static final MethodDescriptor<MemberListRequest, MemberListResponse> MEMBERS = unary(
+            "Cluster/MemberList", MemberListRequest.getDefaultInstance(), MemberListResponse.getDefaultInstance());
+
     private static final Map<MethodDescriptor<?, ?>, String> GATEWAY_PATHS = Map.of(
             RANGE, "/v3/kv/range",
             TXN, "/v3/kv/txn",
@@ -57,6 +62,7 @@ final class EtcdMethods {
             REVOKE, "/v3/lease/revoke",
             LOGIN, "/v3/auth/authenticate",
             STATUS, "/v3/maintenance/status",
+            MEMBERS, "/v3/cluster/member/list",
             WATCH, "/v3/watch");
 
     private EtcdMethods() {}

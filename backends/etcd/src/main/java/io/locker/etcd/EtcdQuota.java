@@ -44,7 +44,7 @@ final class EtcdQuota {
     }
 
     /** Returns an empty text if the member cannot be reached or has no metrics on its client port. */
-    private static String metrics(URI member, @Nullable TlsOptions tls, Duration timeout) {
+    static String metrics(URI member, @Nullable TlsOptions tls, Duration timeout) {
         URI page = URI.create((tls == null ? "http://" : "https://") + member.getAuthority() + "/metrics");
         try {
             HttpURLConnection request = (HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
