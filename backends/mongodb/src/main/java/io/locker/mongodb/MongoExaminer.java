@@ -1,17 +1,20 @@
 package io.locker.mongodb;
 
+import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
+import io.locker.spi.Question;
 import io.locker.versioned.StoreTls;
 import io.locker.versioned.VersionedBackend;
 import java.util.List;
-import org.bson.BsonArray;
 import org.bson.BsonBoolean;
 import org.bson.BsonDocument;
+import org.bson.BsonInt32;
+import org.bson.Document;
 
 /** Examines MongoDB for {@code locker doctor}. It does not create the collection. */
 final class MongoExaminer {
@@ -20,6 +23,7 @@ final class MongoExaminer {
     private MongoExaminer() {}
 
     static void examine(OpenRequest request, Checkup checkup) {
+        checkup.claim(Question.RESTART, Question.MEMBER_LOSS, Question.SPACE, Question.DELETION);
         MongoAddress address = MongoAddress.of(request);
         try (MongoConnection connection = MongoConnection.to(address, request)) {
             BsonDocument hello;
@@ -34,16 +38,19 @@ final class MongoExaminer {
                     connection.readAdmin("buildInfo").getString("version").getValue();
             checkup.version("MongoDB", version, OLDEST_VERSION);
             if (hello.containsKey("setName")) {
-                examineMembers(hello, connection.servers().size(), checkup);
+                new MongoMembers(connection, hello).examine(request, checkup);
                 examineJournal(connection, checkup);
             } else if (hello.containsKey("msg")) {
                 checkup.notChecked(Check.REPLICATION, "A router does not show the members of its shards.");
                 checkup.notChecked(Check.DURABILITY, "A router does not show the settings of its shards.");
             } else {
                 checkup.sound(Check.REPLICATION, "The server is standalone, so there is no failover.");
+                checkup.leaveOpen(Question.MEMBER_LOSS, "The server is standalone, so there is no failover to check.");
                 checkup.sound(Check.DURABILITY, "Each write waits for the journal.");
             }
             if (exists) {
+                examineDisk(connection, hello, checkup);
+                examineCap(connection, checkup);
                 try (MongoStore store = MongoStore.open(connection, request, true)) {
                     VersionedBackend.examine(store, request, checkup);
                 }
@@ -66,27 +73,50 @@ final class MongoExaminer {
         }
     }
 
-    private static void examineMembers(BsonDocument hello, int knownServers, Checkup checkup) {
-        int members = hello.getArray("hosts", new BsonArray()).size()
-                + hello.getArray("passives", new BsonArray()).size();
-        int arbiters = hello.getArray("arbiters", new BsonArray()).size();
-        String name = hello.getString("setName").getValue();
-        String fields = " replicaSet=" + name + " members=" + members + " arbiters=" + arbiters;
-        if (members > 1 && knownServers == 1) {
-            checkup.finding(
-                    Check.REPLICATION,
-                    "The client uses only the member in the address, and will not follow a failover." + fields,
-                    Guarantee.PROGRESS,
-                    "Name several members in the address, or add replicaSet=" + name + ".");
-        } else if (arbiters > 0 && members - 1 <= (members + arbiters) / 2) {
-            checkup.finding(
-                    Check.REPLICATION,
-                    "An arbiter confirms no write, so the loss of one other member stops all locks." + fields,
-                    Guarantee.PROGRESS,
-                    "Replace the arbiter with a member that stores data.");
-        } else {
-            checkup.sound(Check.REPLICATION, "Each write waits for a majority of the members." + fields);
+    private static void examineDisk(MongoConnection connection, BsonDocument hello, Checkup checkup) {
+        if (hello.containsKey("msg")) {
+            checkup.leaveOpen(Question.SPACE, "A router adds up the disks of its shards.");
+            return;
         }
+        try {
+            BsonDocument stats = read(connection, new Document("dbStats", 1));
+            long size = stats.getNumber("fsTotalSize", new BsonInt32(0)).longValue();
+            checkup.disk(
+                    "server=primary",
+                    size - stats.getNumber("fsUsedSize", new BsonInt32(0)).longValue(),
+                    size);
+        } catch (LockException e) {
+            checkup.leaveOpen(Question.SPACE, "The server did not report its disk space. privilege=dbStats");
+        }
+    }
+
+    /** A TTL index is harmless, because Locker's documents contain no date. */
+    private static void examineCap(MongoConnection connection, Checkup checkup) {
+        Document capped =
+                new Document("name", connection.namespace().getCollectionName()).append("options.capped", true);
+        Checkup deletion = checkup.about(Question.DELETION);
+        try {
+            if (read(connection, new Document("listCollections", 1).append("filter", capped))
+                    .getDocument("cursor")
+                    .getArray("firstBatch")
+                    .isEmpty()) {
+                deletion.sound(Check.CAPACITY, "The collection is not capped, so MongoDB discards no document.");
+            } else {
+                deletion.finding(
+                        Check.CAPACITY,
+                        "The collection is capped, so MongoDB discards the oldest locks, even if they are held.",
+                        Guarantee.LINEARIZABLE,
+                        "Stop all clients, and use a collection that is not capped.");
+            }
+        } catch (LockException e) {
+            checkup.leaveOpen(
+                    Question.DELETION,
+                    "The server did not report whether the collection is capped. privilege=listCollections");
+        }
+    }
+
+    private static BsonDocument read(MongoConnection connection, Document command) {
+        return connection.runner().read(attempt -> connection.send(command, attempt));
     }
 
     private static void examineJournal(MongoConnection connection, Checkup checkup) {

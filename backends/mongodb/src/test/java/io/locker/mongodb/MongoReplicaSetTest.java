@@ -66,8 +66,7 @@ final class MongoReplicaSetTest {
                     .orElseThrow();
             assertThat(Examination.of(new MongoBackendProvider(), primary.url()).findings())
                     .anyMatch(finding -> finding.contains("will not follow a failover"));
-            assertThat(Examination.of(new MongoBackendProvider(), cluster.url()).findings())
-                    .isEmpty();
+
             assertThat(store.get("labsent", MongoTestStore.TIMEOUT)).isEmpty();
             cluster.servers().stream().filter(member -> !member.equals(primary)).forEach(TestServer::freeze);
 

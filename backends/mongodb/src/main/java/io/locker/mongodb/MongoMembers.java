@@ -1,0 +1,111 @@
+package io.locker.mongodb;
+
+import com.mongodb.ServerAddress;
+import com.mongodb.connection.ServerDescription;
+import io.locker.api.LockException;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.Check;
+import io.locker.spi.Checkup;
+import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.bson.BsonArray;
+import org.bson.BsonDocument;
+import org.bson.BsonNumber;
+import org.bson.BsonValue;
+
+/** Examines the members of a replica set, as the driver sees them and, if the user may ask, as the primary does. */
+final class MongoMembers {
+    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Set<String> WORKING = Set.of("PRIMARY", "SECONDARY", "ARBITER");
+
+    private final MongoConnection connection;
+    private final BsonDocument hello;
+
+    MongoMembers(MongoConnection connection, BsonDocument hello) {
+        this.connection = connection;
+        this.hello = hello;
+    }
+
+    void examine(OpenRequest request, Checkup checkup) {
+        Set<String> down = new TreeSet<>(downForDriver(request));
+        Optional<BsonDocument> status = status();
+        status.ifPresent(known -> down.addAll(downForPrimary(known)));
+        int members = count("hosts") + count("passives");
+        int arbiters = count("arbiters");
+        String name = hello.getString("setName").getValue();
+        String fields = " replicaSet=" + name + " members=" + members + " arbiters=" + arbiters;
+        checkup.membersDown(List.copyOf(down));
+        if (members > 1 && connection.servers().size() == 1) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "The client uses only the member in the address, and will not follow a failover." + fields,
+                    Guarantee.PROGRESS,
+                    "Name several members in the address, or add replicaSet=" + name + ".");
+        } else if (arbiters > 0 && members - 1 <= (members + arbiters) / 2) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "An arbiter confirms no write, so the loss of one other member stops all locks." + fields,
+                    Guarantee.PROGRESS,
+                    "Replace the arbiter with a member that stores data.");
+        } else if (down.isEmpty()) {
+            if (status.isPresent() && status.get().get("votingMembersCount") instanceof BsonNumber voters) {
+                checkup.majority(voters.intValue(), List.of());
+            } else {
+                checkup.sound(Check.REPLICATION, "The members that clients can see are running." + fields);
+                checkup.leaveOpen(
+                        Question.MEMBER_LOSS,
+                        "The primary did not report its votes and hidden members. privilege=replSetGetStatus");
+            }
+            if (count("hosts") == 1) {
+                checkup.leaveOpen(Question.MEMBER_LOSS, "Only one member can become primary.");
+            }
+        }
+    }
+
+    private int count(String role) {
+        return hello.getArray(role, new BsonArray()).size();
+    }
+
+    /** The driver contacts each member in the background. Clients need no route to an arbiter. */
+    private List<String> downForDriver(OpenRequest request) {
+        long deadline = request.time().nanos() + request.requestTimeout().toNanos();
+        while (dataMembers().anyMatch(server -> !server.isOk() && server.getException() == null)
+                && request.time().nanos() - deadline < 0) {
+            boolean unused = request.time().await(request.time().nanos() + POLL.toNanos(), new CompletableFuture<>());
+        }
+        return dataMembers()
+                .filter(server -> !server.isPrimary() && !server.isSecondary())
+                .map(server -> server.getAddress().toString())
+                .toList();
+    }
+
+    private Stream<ServerDescription> dataMembers() {
+        List<ServerAddress> arbiters = hello.getArray("arbiters", new BsonArray()).stream()
+                .map(host -> new ServerAddress(host.asString().getValue()))
+                .toList();
+        return connection.servers().stream().filter(server -> !arbiters.contains(server.getAddress()));
+    }
+
+    private Optional<BsonDocument> status() {
+        try {
+            return Optional.of(connection.readAdmin("replSetGetStatus"));
+        } catch (LockException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static List<String> downForPrimary(BsonDocument status) {
+        return status.getArray("members", new BsonArray()).stream()
+                .map(BsonValue::asDocument)
+                .filter(member -> !WORKING.contains(member.getString("stateStr").getValue()))
+                .map(member -> member.getString("name").getValue())
+                .toList();
+    }
+}

@@ -1,0 +1,112 @@
+package io.locker.mongodb;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.mongodb.client.model.CreateCollectionOptions;
+import io.locker.spi.Checkup.Status;
+import io.locker.spi.Question;
+import io.locker.testkit.Await;
+import io.locker.testkit.health.HealthContract;
+import io.locker.testkit.health.Plants;
+import io.locker.testkit.health.SmallDisk;
+import io.locker.testkit.server.MongoLaunchConfig;
+import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testkit.server.TestCluster;
+import io.locker.testkit.server.TestServer;
+import io.locker.testkit.server.TestServers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.bson.Document;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code locker doctor} finds on a real MongoDB. */
+@Tag("ci")
+final class MongoExaminerTest extends HealthContract {
+    @Test
+    @Plants(Question.DELETION)
+    void aCappedCollectionIsFound() {
+        try (MongoTestStore plain = MongoTestStore.shared();
+                MongoTestStore capped = MongoTestStore.shared()) {
+            plain.database().createCollection(plain.name());
+            capped.database()
+                    .createCollection(
+                            capped.name(),
+                            new CreateCollectionOptions().capped(true).sizeInBytes(1 << 20));
+
+            assertThat(examine(plain.address()).findings()).isEmpty();
+            assertThat(examine(capped.address()).findings()).anyMatch(finding -> finding.contains("is capped"));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants({Question.MEMBER_LOSS, Question.RESTART})
+    void anUnjournaledMajorityAndADeadMemberAreFound() {
+        try (TestCluster cluster = MongoLaunchConfig.startCluster(3, MongoLaunchConfig.DEFAULT_ELECTION_TIMEOUT);
+                MongoTestStore store = new MongoTestStore(cluster.url())) {
+            Await.until(
+                    Await.EVENTUALLY,
+                    "all members vote",
+                    () -> awaitAnswer(store.address(), Question.MEMBER_LOSS, Status.SOUND)
+                            .contains("members=3"));
+            assertThat(examine(store.address()).findings()).isEmpty();
+
+            Document config =
+                    store.administer(new Document("replSetGetConfig", 1)).get("config", Document.class);
+            config.append("writeConcernMajorityJournalDefault", false);
+            store.administer(new Document("replSetReconfig", config).append("force", true));
+            assertThat(awaitAnswer(store.address(), Question.RESTART, Status.FINDING))
+                    .contains("not journaled");
+
+            TestServer secondary = cluster.servers().get((cluster.servers().indexOf(cluster.leader()) + 1) % 3);
+            secondary.kill();
+            assertThat(examine(store.address()).findings())
+                    .anyMatch(finding -> finding.matches("REPLICATION PROGRESS .*:" + secondary.port() + ".*"));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants(Question.SPACE)
+    void aDiskThatIsNearlyFullIsFound(@TempDir Path folder) throws IOException {
+        try (SmallDisk disk = new SmallDisk(folder, 64);
+                TestServer server = TestServers.own(new OnDisk(folder));
+                MongoTestStore store = new MongoTestStore(server.url())) {
+            store.open().close();
+            assertThat(examine(store.address()).findings()).isEmpty();
+
+            disk.fill();
+
+            assertThat(examine(store.address()).findings()).anyMatch(finding -> finding.contains("nearly full"));
+        }
+    }
+
+    /** A standalone server with a small journal, which keeps its data in the given directory. */
+    private record OnDisk(Path data) implements ServerLaunchConfig {
+        private static final MongoLaunchConfig KIND =
+                MongoLaunchConfig.STANDALONE.with("--wiredTigerEngineConfigString=log=(file_max=2MB,prealloc=false)");
+
+        @Override
+        public String name() {
+            return KIND.name();
+        }
+
+        @Override
+        public List<String> programs() {
+            return KIND.programs();
+        }
+
+        @Override
+        public List<String> command(ServerInstance instance) {
+            return KIND.command(new ServerInstance(instance.program(), data, instance.port()));
+        }
+
+        @Override
+        public String url(int port) {
+            return KIND.url(port);
+        }
+    }
+}
