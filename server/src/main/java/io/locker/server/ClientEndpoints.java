@@ -32,8 +32,8 @@ final class ClientEndpoints implements AutoCloseable {
             ServerConfig config, ServerEngine engine, NodeSecurity protection, HttpLimits limits, NodeMetrics metrics) {
         ClientAuthenticator admission = protection.admission(engine);
         Function<String, NodeAddress> nodes = nodes(config, engine);
-        GrpcEndpoint grpc =
-                GrpcEndpoint.start(new GrpcEndpoint.ServedNode(admission, engine), grpc(config, nodes, protection));
+        GrpcEndpoint grpc = GrpcEndpoint.start(
+                new GrpcEndpoint.ServedNode(admission, engine, metrics::space), grpc(config, nodes, protection));
         boolean opened = false;
         try {
             HttpEndpointContext node = new HttpEndpointContext(

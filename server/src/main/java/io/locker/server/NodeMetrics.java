@@ -2,6 +2,7 @@ package io.locker.server;
 
 import io.locker.server.engine.TableObserver;
 import io.locker.server.engine.TableStatistics;
+import io.locker.server.grpc.GrpcEndpoint.Space;
 import io.locker.server.http.PrometheusText;
 import io.locker.server.raft.FsyncListener;
 import io.locker.spi.TimeSource;
@@ -52,6 +53,11 @@ final class NodeMetrics implements FsyncListener, TableObserver {
                 expiredSessions.increment();
             }
         }
+    }
+
+    Space space() {
+        Sample sample = latest;
+        return new Space(sample.diskFree(), sample.diskSize(), sample.table().bytes(), tableLimit);
     }
 
     void waitEnded(long nanos) {

@@ -8,6 +8,7 @@ import io.grpc.stub.MetadataUtils;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.spi.BackendUri;
+import io.locker.spi.Checkup;
 import io.locker.spi.HostPort;
 import io.locker.wire.GrpcMetadataKeys;
 import io.locker.wire.proto.ClusterGrpc;
@@ -57,8 +58,21 @@ public final class ClusterAdminClient implements AutoCloseable {
      * @param view the node's response; empty if it did not respond
      * @param failure why the node has stopped or does not respond; empty if it is running normally
      * @param dataFault what has happened to the node's data directory; empty if it is in place, or if that is unknown
+     * @param space the node's disk space and memory
      */
-    public record NodeStatus(String address, Optional<View> view, String failure, String dataFault) {
+    public record NodeStatus(String address, Optional<View> view, String failure, String dataFault, Space space) {
+        /**
+         * Creates the status of a node that does not report its space.
+         *
+         * @param address the node as it is listed in the address
+         * @param view the node's response
+         * @param failure why the node has stopped or does not respond
+         * @param dataFault what has happened to the node's data directory
+         */
+        public NodeStatus(String address, Optional<View> view, String failure, String dataFault) {
+            this(address, view, failure, dataFault, new Space(0, 0, 0, 0));
+        }
+
         /**
          * Creates the status of a node that reports no fault of its data directory.
          *
@@ -68,6 +82,27 @@ public final class ClusterAdminClient implements AutoCloseable {
          */
         public NodeStatus(String address, Optional<View> view, String failure) {
             this(address, view, failure, "");
+        }
+    }
+
+    /**
+     * The space of a node, in bytes. A number is zero if it is unknown.
+     *
+     * @param diskFree the usable space on the data directory's file system
+     * @param diskSize the size of that file system
+     * @param table the memory of the lock table, which only the leader measures
+     * @param tableLimit the memory above which the leader refuses new sessions and claims
+     */
+    public record Space(long diskFree, long diskSize, long table, long tableLimit) {
+        /**
+         * Describes a disk that {@linkplain Checkup#isNearlyFull is nearly full}.
+         *
+         * @return the description; empty if the disk has room, or if that is unknown
+         */
+        public String diskFault() {
+            return Checkup.isNearlyFull(diskFree, diskSize)
+                    ? "The disk is full or nearly full; delete other files, or enlarge it. freeBytes=" + diskFree
+                    : "";
         }
     }
 
@@ -153,14 +188,16 @@ public final class ClusterAdminClient implements AutoCloseable {
      */
     public record Node(String name, NodeStatus status, Role role, boolean member, OptionalLong lag) {
         /**
-         * Returns whether the node is a member that serves, or follows without lag, and has its data directory.
+         * Returns whether the node is a member that serves, or follows without lag, and has its data directory on a
+         * disk with room.
          *
          * @return true if the node is healthy
          */
         public boolean isHealthy() {
             return member
                     && lag.equals(OptionalLong.of(0))
-                    && status.dataFault().isEmpty();
+                    && status.dataFault().isEmpty()
+                    && status.space().diskFault().isEmpty();
         }
     }
 
@@ -270,7 +307,9 @@ public final class ClusterAdminClient implements AutoCloseable {
                             said.getTerm(), said.getLeader(), said.getMembersList(), said.getMemberAddressesMap()),
                     new TableStatus(said.getApplied(), said.getLines(), said.getSessions(), said.getLocks()),
                     said.getWaitsFor());
-            return new NodeStatus(node.toString(), Optional.of(view), said.getFailure(), said.getDataFault());
+            Space space = new Space(
+                    said.getDiskFreeBytes(), said.getDiskSizeBytes(), said.getTableBytes(), said.getTableLimitBytes());
+            return new NodeStatus(node.toString(), Optional.of(view), said.getFailure(), said.getDataFault(), space);
         } catch (StatusRuntimeException e) {
             String why = String.valueOf(failure(node, e).getMessage());
             return new NodeStatus(node.toString(), Optional.empty(), why);

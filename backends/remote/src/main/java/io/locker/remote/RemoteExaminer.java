@@ -3,6 +3,7 @@ package io.locker.remote;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.SeparateServers;
+import io.locker.internal.SilentHosts;
 import io.locker.remote.ClusterAdminClient.Health;
 import io.locker.remote.ClusterAdminClient.Node;
 import io.locker.remote.ClusterAdminClient.Role;
@@ -11,6 +12,7 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
+import io.locker.spi.Question;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeSet;
@@ -21,6 +23,7 @@ final class RemoteExaminer {
     private RemoteExaminer() {}
 
     static void examine(OpenRequest request, Checkup checkup) {
+        checkup.claim(Question.RESTART, Question.MEMBER_LOSS, Question.SPACE);
         RemoteAddress address = RemoteAddress.of(request.uri());
         List<HostPort> members = List.of();
         try (ClusterAdminClient cluster = new ClusterAdminClient(address, request.requestTimeout())) {
@@ -32,9 +35,11 @@ final class RemoteExaminer {
                 responding(health.nodes().stream().filter(node -> node.role() == Role.SERVES))
                         .forEach(leader -> checkup.version("Locker", cluster.version(leader), ""));
                 examineData(health, checkup);
+                health.nodes().forEach(node -> examineSpace(node, checkup));
             }
         } catch (NotPermittedException e) {
-            List.of(Check.VERSION, Check.DURABILITY, Check.REPLICATION)
+            checkup.membersDown(SilentHosts.among(address.nodes(), request.requestTimeout()));
+            List.of(Check.VERSION, Check.DURABILITY, Check.REPLICATION, Check.CAPACITY)
                     .forEach(check -> checkup.notChecked(check, "Only an administrator may see the nodes' status."));
         }
         clusters(address, request.requestTimeout()).examine(checkup);
@@ -74,6 +79,19 @@ final class RemoteExaminer {
         }
     }
 
+    static void examineSpace(Node node, Checkup checkup) {
+        ClusterAdminClient.Space space = node.status().space();
+        String field = "node=" + (node.name().isEmpty() ? node.status().address() : node.name());
+        if (node.role() == Role.SERVES && space.tableLimit() > 0) {
+            checkup.quota(
+                    "quota=tableBytes " + field,
+                    space.table(),
+                    space.tableLimit(),
+                    "Give each node a larger heap, or hold fewer locks.");
+        }
+        checkup.disk(field, space.diskFree(), space.diskSize());
+    }
+
     /** Lag is not reported: under load, a healthy follower is often a few entries behind. */
     private static void examineMembers(Health health, Checkup checkup) {
         List<String> failed = health.nodes().stream()
@@ -105,6 +123,10 @@ final class RemoteExaminer {
                     Check.REPLICATION,
                     "All members are serving or following the leader. members=" + members + " failuresTolerated="
                             + (members - 1) / 2);
+            if (members == 1) {
+                checkup.leaveOpen(
+                        Question.MEMBER_LOSS, "The cluster has one member, so there is no failover to check.");
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,7 +38,9 @@ final class ClusterStatusCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object per line.")
     boolean json;
 
-    @Option(names = "--check", description = "Exit with status 69 unless all members serve or follow without lag.")
+    @Option(
+            names = "--check",
+            description = "Exit with status 69 unless all members are up to date and have disk space.")
     boolean check;
 
     @Override
@@ -78,10 +81,13 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return node.status().address() + "  " + (node.name().isEmpty() ? "" : "node=" + node.name() + " ")
                 + node.role().word() + of(node, ClusterStatusCommand::fields, "")
                 + (node.lag().isPresent() ? " lag=" + node.lag().getAsLong() : "")
-                + (why.isEmpty() ? "" : "  " + why)
-                + (node.status().dataFault().isEmpty()
-                        ? ""
-                        : "  " + node.status().dataFault());
+                + Stream.of(
+                                why,
+                                node.status().dataFault(),
+                                node.status().space().diskFault())
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> "  " + text)
+                        .collect(Collectors.joining());
     }
 
     private static String fields(View view) {
@@ -112,7 +118,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 .put("lag", node.lag().isPresent() ? Optional.of(node.lag().getAsLong()) : Optional.empty())
                 .put("healthy", node.isHealthy())
                 .put("waitsFor", of(node, View::waitsFor, ""))
-                .put("dataFault", node.status().dataFault());
+                .put("dataFault", node.status().dataFault())
+                .put("diskFault", node.status().space().diskFault());
     }
 
     private static <T> T of(Node node, Function<View, T> part, T none) {

@@ -70,7 +70,7 @@ final class MonitorSources {
                                     view.table().locks(),
                                     view.lead().members().size()))
                             .orElse(null),
-                    Stream.of(detail, status.dataFault())
+                    Stream.of(detail, status.dataFault(), status.space().diskFault())
                             .filter(text -> !text.isEmpty())
                             .findFirst()
                             .orElse(null));

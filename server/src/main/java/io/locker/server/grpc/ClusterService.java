@@ -30,10 +30,12 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
     private final NodeAdministration node;
     private final ClientAuthenticator admission;
     private final GrpcEndpoint endpoint;
+    private final Supplier<GrpcEndpoint.Space> latestSpace;
     private final AtomicReference<@Nullable BackupStream> present = new AtomicReference<>();
 
     ClusterService(GrpcEndpoint.ServedNode behind, GrpcEndpoint endpoint) {
         node = behind.node();
+        latestSpace = behind.space();
         admission = behind.admission();
         this.endpoint = endpoint;
     }
@@ -45,6 +47,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
         }
         ServerStatus status = node.status();
         LogStatus log = status.log();
+        GrpcEndpoint.Space space = latestSpace.get();
         client.onNext(Proto.StatusResponse.newBuilder()
                 .setNode(log.address())
                 .setServes(status.serves())
@@ -59,6 +62,10 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase {
                 .setFailure(status.failure().orElse(""))
                 .setWaitsFor(log.waitsFor().orElse(""))
                 .setDataFault(node.log().dataFault().orElse(""))
+                .setDiskFreeBytes(space.diskFree())
+                .setDiskSizeBytes(space.diskSize())
+                .setTableBytes(space.table())
+                .setTableLimitBytes(space.tableLimit())
                 .putAllMemberAddresses(endpoint.addresses(log.members()))
                 .setVersion(
                         Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "development"))

@@ -38,6 +38,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC endpoint of a node, which serves streams, unary calls, health checks and reflection. */
@@ -88,8 +89,29 @@ public final class GrpcEndpoint implements AutoCloseable {
      *
      * @param admission the authenticator of clients
      * @param node the node
+     * @param space returns the latest measurement, without blocking
      */
-    public record ServedNode(ClientAuthenticator admission, NodeAdministration node) {}
+    public record ServedNode(ClientAuthenticator admission, NodeAdministration node, Supplier<Space> space) {
+        /**
+         * Describes a node that does not measure its space.
+         *
+         * @param admission the authenticator of clients
+         * @param node the node
+         */
+        public ServedNode(ClientAuthenticator admission, NodeAdministration node) {
+            this(admission, node, () -> new Space(0, 0, 0, 0));
+        }
+    }
+
+    /**
+     * The space of a node, in bytes. A number is zero if it is unknown.
+     *
+     * @param diskFree the usable space on the data directory's file system
+     * @param diskSize the size of that file system
+     * @param table the memory of the lock table, which only the leader measures
+     * @param tableLimit the memory above which the leader refuses new sessions and claims
+     */
+    public record Space(long diskFree, long diskSize, long table, long tableLimit) {}
 
     private GrpcEndpoint(ServedNode behind, Settings settings) {
         this.settings = settings;

@@ -6,8 +6,12 @@ import io.locker.remote.ClusterAdminClient;
 import io.locker.remote.RemoteBackendProvider;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
+import io.locker.spi.Question;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import io.locker.testkit.health.HealthContract;
+import io.locker.testkit.health.Plants;
+import io.locker.testkit.health.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,13 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code locker doctor} finds on lock servers. */
 @Tag("ci")
-final class RemoteExaminerTest {
-    private static Examination examine(TestCluster cluster, int node) {
-        return Examination.of(
-                new RemoteBackendProvider(), "locker://" + cluster.address(node).grpc());
+final class RemoteExaminerTest extends HealthContract {
+    private Examination examine(TestCluster cluster, int node) {
+        return examine("locker://" + cluster.address(node).grpc());
     }
 
     @Test
+    @Plants(Question.MEMBER_LOSS)
     void aMemberThatIsDownIsFoundFromAnyNode(@TempDir Path root) {
         try (TestCluster cluster = TestCluster.start(root, 3)) {
             int asked = (cluster.leader() + 1) % 3;
@@ -49,6 +53,7 @@ final class RemoteExaminerTest {
     }
 
     @Test
+    @Plants(Question.RESTART)
     void aDataDirectoryThatIsGoneOrReplacedIsFound(@TempDir Path root) throws IOException {
         Path data = root.resolve("node-0");
         try (TestCluster cluster = TestCluster.start(root, 1);
@@ -73,7 +78,7 @@ final class RemoteExaminerTest {
         }
     }
 
-    private static void awaitDataFault(TestCluster cluster, String words) {
+    private void awaitDataFault(TestCluster cluster, String words) {
         Await.until(
                 "the finding says that the directory " + words,
                 () -> examine(cluster, 0).findings().stream()
@@ -93,6 +98,24 @@ final class RemoteExaminerTest {
                     .startsWith("EXCLUSION LINEARIZABLE");
             assertThat(Examination.of(new RemoteBackendProvider(), sameTwice).findings())
                     .isEmpty();
+        }
+    }
+
+    @Test
+    @Plants(Question.SPACE)
+    void aDiskThatIsNearlyFullIsFoundAndMakesTheNodeUnhealthy(@TempDir Path root) throws IOException {
+        try (SmallDisk disk = new SmallDisk(root, 24);
+                TestCluster cluster = TestCluster.start(root, 1);
+                ClusterAdminClient admin = ClusterAdminClient.open(cluster.uri(), Await.SOON)) {
+            assertThat(awaitAnswer(cluster.uri(), Question.SPACE, Status.SOUND)).contains("freeBytes=");
+            Await.until("the node is healthy", () -> admin.health().isHealthy());
+
+            disk.fill();
+
+            assertThat(awaitAnswer(cluster.uri(), Question.SPACE, Status.FINDING))
+                    .contains("nearly full");
+            assertThat(admin.health().serves()).isTrue();
+            assertThat(admin.health().isHealthy()).isFalse();
         }
     }
 }
