@@ -47,12 +47,7 @@ final class FailoverExaminer {
         long deadline = request.time().nanos() + request.requestTimeout().toNanos();
         try (RedisConnection wire = finder.connectToSentinel(sentinel, deadline)) {
             RedisReply fields = new RedisReply(wire.ask(new RedisRequest("SENTINEL", "MASTER", primary), deadline));
-            for (int at = 0; at + 1 < fields.list().size(); at += 2) {
-                if (fields.at(at).text().equals(DOWN_AFTER)) {
-                    return millis(fields.at(at + 1).text());
-                }
-            }
-            return -1;
+            return millis(RedisMembers.field(fields, DOWN_AFTER));
         } catch (BackendUnavailableException | BrokenConnectionException | RedisErrorReplyException e) {
             return -1;
         }

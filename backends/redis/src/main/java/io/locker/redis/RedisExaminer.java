@@ -5,6 +5,7 @@ import io.locker.api.LockName;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
 import io.locker.internal.SeparateServers;
+import io.locker.internal.SilentHosts;
 import io.locker.redis.RedisAddress.Settings;
 import io.locker.redis.RedisReplicaAck.Confirmation;
 import io.locker.redis.RedisSubscription.Kind;
@@ -15,10 +16,13 @@ import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
 import io.locker.spi.LockRecord;
+import io.locker.spi.Question;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /** Examines the primary for {@code locker doctor}. It writes no key. */
@@ -43,6 +47,7 @@ final class RedisExaminer {
     }
 
     static void examine(OpenRequest request, Checkup checkup) {
+        checkup.claim(Question.RESTART, Question.SPACE, Question.DELETION);
         RedisAddress address = RedisAddress.of(request.uri(), PasswordSource.of(request));
         Duration timeout = request.requestTimeout();
         if (address.tls() != null) {
@@ -59,6 +64,7 @@ final class RedisExaminer {
                 examiner.rehearse(address);
             }
             primaries(address, request, primary.server()).examine(checkup);
+            examiner.examineMembers(address, finder);
             FailoverExaminer failover = new FailoverExaminer(request, checkup);
             if (address.primary() != null) {
                 failover.examineSentinels(finder, address.nodes(), address.primary());
@@ -151,6 +157,24 @@ final class RedisExaminer {
         }
     }
 
+    private void examineMembers(RedisAddress address, RedisPrimaryFinder finder) {
+        Set<String> down = new TreeSet<>(SilentHosts.among(address.nodes(), request.requestTimeout()));
+        if (address.primary() != null) {
+            for (HostPort sentinel : address.nodes()) {
+                down.addAll(RedisMembers.downForSentinel(finder, sentinel, address.primary(), deadline()));
+            }
+        } else if (primary.server().isCluster()) {
+            askIfAllowed(new RedisRequest("CLUSTER", "NODES"))
+                    .ifPresent(nodes -> down.addAll(RedisMembers.downInCluster(nodes.text())));
+        }
+        checkup.membersDown(List.copyOf(down));
+        checkup.leaveOpen(
+                Question.MEMBER_LOSS,
+                settings.replicas() == 0
+                        ? "No grant waits for a replica, so there is no safe failover to check."
+                        : "A grant waits for every replica, so locks survive the loss of one, but acquires then fail.");
+    }
+
     private void examineDurability() {
         if (fact("aof_enabled").equals("0")) {
             checkup.finding(
@@ -209,16 +233,26 @@ final class RedisExaminer {
         String policy = fact("maxmemory_policy");
         long limit = number("maxmemory");
         String fields = " maxmemory-policy=" + policy + " maxmemory=" + fact("maxmemory");
+        Checkup deletion = checkup.about(Question.DELETION);
         if (policy.isEmpty()) {
-            checkup.notChecked(Check.CAPACITY, "Redis does not report its eviction policy.");
+            deletion.notChecked(Check.CAPACITY, "Redis does not report its eviction policy.");
         } else if (!policy.equals("noeviction")) {
-            checkup.finding(
+            deletion.finding(
                     Check.CAPACITY,
                     "Redis evicts keys at its memory limit, and an evicted lock can get a second holder." + fields,
                     Guarantee.LINEARIZABLE,
                     "Set maxmemory-policy noeviction. If a hosted service does not allow that, add allowEviction=true"
                             + " to the address, and protect the resource with a guard.");
-        } else if (limit > 0 && number("used_memory") * 100 >= limit * FULL_PERCENT) {
+        } else {
+            deletion.sound(Check.CAPACITY, "Redis does not evict keys." + fields);
+            examineLimit(limit, fields);
+        }
+    }
+
+    private void examineLimit(long limit, String fields) {
+        if (limit <= 0 || number("used_memory") < 0) {
+            checkup.leaveOpen(Question.SPACE, "Redis reports no memory limit, and does not show its free disk space.");
+        } else if (number("used_memory") * 100 >= limit * FULL_PERCENT) {
             checkup.finding(
                     Check.CAPACITY,
                     "Redis is near its memory limit, at which it refuses new locks." + fields + " used_memory="
@@ -226,7 +260,7 @@ final class RedisExaminer {
                     Guarantee.PROGRESS,
                     "Raise maxmemory, or delete other data.");
         } else {
-            checkup.sound(Check.CAPACITY, "Redis does not evict keys." + fields);
+            checkup.sound(Check.CAPACITY, "Redis has room below its memory limit." + fields);
         }
     }
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
+import io.locker.spi.Question;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import io.locker.testkit.health.HealthContract;
+import io.locker.testkit.health.Plants;
 import io.locker.testkit.server.RedisLaunchConfig;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -16,15 +19,11 @@ import org.junit.jupiter.api.Test;
 
 /** What {@code locker doctor} finds on a real Redis. */
 @Tag("ci")
-final class RedisExaminerTest {
+final class RedisExaminerTest extends HealthContract {
     private static final RedisLaunchConfig SOUND =
             RedisLaunchConfig.PLAIN.with("--appendonly", "yes", "--appendfsync", "always");
 
-    private static Examination examine(String address) {
-        return Examination.of(new RedisBackendProvider(), address);
-    }
-
-    private static void assertFinds(String address, String pattern) {
+    private void assertFinds(String address, String pattern) {
         assertThat(examine(address).findings()).singleElement().asString().matches(pattern);
     }
 
@@ -46,9 +45,12 @@ final class RedisExaminerTest {
     }
 
     @Test
+    @Plants({Question.RESTART, Question.SPACE, Question.DELETION})
     void eachPlantedSettingIsFound() {
         try (TestServer server = TestServers.own(SOUND);
                 RedisConsole console = RedisConsole.of(server.port())) {
+            console.ask("CONFIG", "SET", "maxmemory", "1gb");
+            assertThat(examine(server.url()).findings()).isEmpty();
             for (List<String> planted : List.of(
                     List.of("appendfsync", "everysec", "always", "DURABILITY DURABLE .*appendfsync=everysec.*"),
                     List.of("no-appendfsync-on-rewrite", "yes", "no", "DURABILITY DURABLE .*rewrite=yes"),
@@ -115,5 +117,50 @@ final class RedisExaminerTest {
             console.ask("ACL", "SETUSER", "app", "+publish", "resetchannels");
             assertFinds(address, "WAKE_UPS PROMPT_WAKE_UP .*NOPERM.*");
         }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants(Question.MEMBER_LOSS)
+    void aDeadReplicaIsFoundThroughASentinelOrTheAddress() {
+        try (TestServer primary = TestServers.own(SOUND.with("--repl-diskless-sync-delay", "0"));
+                TestServer replica =
+                        TestServers.own(SOUND.with("--replicaof", "127.0.0.1", Integer.toString(primary.port())));
+                TestServer sentinel = TestServers.own(new SentinelLaunchConfig(primary.port()))) {
+            String address = "redis-sentinel://127.0.0.1:" + sentinel.port();
+            Await.until(
+                    "the Sentinel knows the replica",
+                    () -> !ReplicatedShard.ask(sentinel, "SENTINEL", "REPLICAS", "mymaster")
+                            .list()
+                            .isEmpty());
+            assertThat(awaitAnswer(address + "#mymaster?wait=1", Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                    .contains("every replica");
+
+            replica.kill();
+
+            awaitDown(address + "#mymaster", replica);
+            awaitDown(primary.url() + ",127.0.0.1:" + replica.port(), replica);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants(Question.MEMBER_LOSS)
+    void aDeadNodeOfAClusterIsFound() {
+        try (ReplicatedShard shard = new ReplicatedShard()) {
+            assertThat(awaitAnswer(shard.primary.url() + "?wait=1", Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                    .contains("every replica");
+
+            shard.replica.kill();
+
+            awaitDown(shard.primary.url(), shard.replica);
+        }
+    }
+
+    private void awaitDown(String address, TestServer dead) {
+        Await.until(
+                "the dead server is named",
+                () -> examine(address).findings().stream()
+                        .anyMatch(finding -> finding.endsWith("down=[127.0.0.1:" + dead.port() + "]")));
     }
 }
