@@ -2,42 +2,56 @@ package io.locker.zookeeper;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.locker.api.LockException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
 import io.locker.internal.SeparateServers;
+import io.locker.internal.SilentHosts;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
+import io.locker.spi.Question;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
+import org.apache.zookeeper.ZooDefs;
 
 /** Examines an ensemble for {@code locker doctor}. It creates no znode. */
 final class ZooKeeperExaminer {
     private static final Pattern STATUS = Pattern.compile("(?s)Zookeeper version: (\\S+).*\nMode: (\\S+)");
+    private static final Pattern VOTER = Pattern.compile("(?m)^server\\.[0-9]+=.*:participant");
     private static final int MAX_STATUS_BYTES = 4_096;
 
     private ZooKeeperExaminer() {}
 
     static void examine(OpenRequest request, Checkup checkup) {
+        checkup.claim(Question.MEMBER_LOSS, Question.SPACE);
+        Set<String> voting = new HashSet<>();
         ZooKeeperAddress address = ZooKeeperAddress.of(request.uri(), PasswordSource.of(request));
         if (address.tls() != null) {
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
                     .examine(address.servers(), CertificateExaminer.Preamble.NONE);
+            checkup.membersDown(SilentHosts.among(address.servers(), request.requestTimeout()));
+            checkup.leaveOpen(
+                    Question.MEMBER_LOSS, "With TLS, only the ports of the servers in the address are tried.");
         } else {
-            address.servers().forEach(server -> examineServer(server, request.requestTimeout(), checkup));
+            address.servers()
+                    .forEach(server -> examineServer(server, request.requestTimeout(), checkup)
+                            .ifPresent(voting::add));
         }
         ZnodeLayout layout = ZnodeLayout.of(address);
         try (ZooKeeperConnection connection =
@@ -48,6 +62,10 @@ final class ZooKeeperExaminer {
             checkup.notChecked(
                     Check.DURABILITY,
                     "ZooKeeper syncs writes to disk unless forceSync=no, which a client cannot detect.");
+            if (address.tls() == null) {
+                examineEnsemble(connection, voting, checkup);
+            }
+            ZooKeeperQuotas.examine(connection, layout, checkup);
             if (found.get(0) instanceof OpResult.ErrorResult) {
                 checkup.reportNotSetUp();
                 rehearseCreation(connection, layout, layout.clock());
@@ -77,7 +95,7 @@ final class ZooKeeperExaminer {
             try {
                 Matcher fields = STATUS.matcher(status(server, timeout));
                 return fields.find() && fields.group(2).matches("leader|standalone")
-                        ? Optional.of(InetAddress.getByName(server.host()).getHostAddress() + " " + server.port())
+                        ? Optional.of(identity(server))
                         : Optional.empty();
             } catch (IOException e) {
                 return Optional.empty();
@@ -96,18 +114,55 @@ final class ZooKeeperExaminer {
         }
     }
 
-    private static void examineServer(HostPort server, Duration timeout, Checkup checkup) {
+    /**
+     * Compares the voters that were seen running with the ensemble's configuration. A difference is no finding, because
+     * that znode can keep its old content after a change of the servers' files.
+     */
+    private static void examineEnsemble(ZooKeeperConnection connection, Set<String> voting, Checkup checkup) {
+        long voters;
+        try {
+            voters = VOTER.matcher(ZooKeeperQuotas.read(connection, ZooDefs.CONFIG_NODE))
+                    .results()
+                    .count();
+        } catch (LockException e) {
+            checkup.leaveOpen(Question.MEMBER_LOSS, "The ensemble did not list its members. detail=" + e.getMessage());
+            return;
+        }
+        if (voters == 0) {
+            checkup.leaveOpen(Question.MEMBER_LOSS, "The server lists no ensemble, so there is no failover to check.");
+        } else if (voting.size() == voters) {
+            checkup.majority(voting.size(), List.of());
+        } else {
+            checkup.notChecked(
+                    Check.REPLICATION,
+                    "Not every member was seen running; name each once in the address. members=" + voters + " running="
+                            + voting.size());
+        }
+    }
+
+    /** Returns a text that is the same for two names of one server. */
+    private static String identity(HostPort server) {
+        try {
+            return InetAddress.getByName(server.host()).getHostAddress() + " " + server.port();
+        } catch (IOException e) {
+            return server.toString();
+        }
+    }
+
+    /** Returns the identity of the server if it runs and votes. */
+    private static Optional<String> examineServer(HostPort server, Duration timeout, Checkup checkup) {
         String status;
         try {
             status = status(server, timeout);
         } catch (IOException e) {
             reportDown(server, e.toString(), checkup);
-            return;
+            return Optional.empty();
         }
         Matcher fields = STATUS.matcher(status);
         if (fields.find()) {
             checkup.version("ZooKeeper", fields.group(1), "3.6");
             checkup.sound(Check.REPLICATION, "The server is running. server=" + server + " mode=" + fields.group(2));
+            return fields.group(2).matches("leader|follower") ? Optional.of(identity(server)) : Optional.empty();
         } else if (status.contains("not currently serving")) {
             reportDown(server, status.strip(), checkup);
         } else {
@@ -115,6 +170,7 @@ final class ZooKeeperExaminer {
                     .forEach(check -> checkup.notChecked(
                             check, "The server did not return its status for the srvr command. server=" + server));
         }
+        return Optional.empty();
     }
 
     private static void reportDown(HostPort server, String detail, Checkup checkup) {

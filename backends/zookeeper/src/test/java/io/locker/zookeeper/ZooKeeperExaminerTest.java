@@ -4,16 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
+import io.locker.spi.Question;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import io.locker.testkit.health.HealthContract;
+import io.locker.testkit.health.Plants;
+import io.locker.testkit.server.TestCluster;
+import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.time.Duration;
+import org.apache.zookeeper.StatsTrack;
+import org.apache.zookeeper.cli.SetQuotaCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What {@code locker doctor} finds on a real ZooKeeper. */
 @Tag("ci")
-final class ZooKeeperExaminerTest {
+final class ZooKeeperExaminerTest extends HealthContract {
     private static Examination examine(String address, Duration ahead) {
         return Examination.of(new ZooKeeperBackendProvider(), address, ahead);
     }
@@ -44,6 +51,45 @@ final class ZooKeeperExaminerTest {
                     .asString()
                     .startsWith("REPLICATION PROGRESS")
                     .contains(down);
+        }
+    }
+
+    @Test
+    @Plants(Question.SPACE)
+    void aHardQuotaThatIsUsedUpIsFound() throws Exception {
+        try (ZooKeeperTestStore store = ZooKeeperTestStore.shared()) {
+            store.open().close();
+            StatsTrack quota = new StatsTrack();
+            quota.setCountHardLimit(1_000);
+            SetQuotaCommand.createQuota(store.client(), store.path(), quota);
+            assertThat(examine(store.address()).findings()).isEmpty();
+
+            quota.setCountHardLimit(5);
+            SetQuotaCommand.createQuota(store.client(), store.path(), quota);
+
+            assertThat(examine(store.address()).findings())
+                    .singleElement()
+                    .asString()
+                    .matches("CAPACITY PROGRESS .*countHardLimit.* limit=5");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants(Question.MEMBER_LOSS)
+    void anEnsembleWithADeadMemberIsNeverSound() {
+        try (TestCluster cluster = ZooKeeperTestStore.startCluster(3)) {
+            assertThat(awaitAnswer(cluster.url(), Question.MEMBER_LOSS, Status.SOUND))
+                    .contains("members=3");
+            TestServer leader = cluster.leader();
+            TestServer follower = cluster.servers().get((cluster.servers().indexOf(leader) + 1) % 3);
+
+            follower.kill();
+
+            assertThat(awaitAnswer(cluster.url(), Question.MEMBER_LOSS, Status.FINDING))
+                    .contains(":" + follower.port());
+            assertThat(awaitAnswer(leader.url(), Question.MEMBER_LOSS, Status.NOT_CHECKED))
+                    .contains("members=3 running=1");
         }
     }
 }
