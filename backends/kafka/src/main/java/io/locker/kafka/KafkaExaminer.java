@@ -1,20 +1,25 @@
 package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
+import io.locker.internal.SilentHosts;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
+import io.locker.spi.Question;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.CommonClientConfigs;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -25,20 +30,20 @@ final class KafkaExaminer {
     private KafkaExaminer() {}
 
     static void examine(OpenRequest request, Checkup checkup) {
+        checkup.claim(Question.SPACE, Question.DELETION);
         KafkaAddress address = KafkaAddress.of(request.uri(), PasswordSource.of(request));
         try (KafkaClientFactory clients = new KafkaClientFactory(address, request.requestTimeout(), request.time())) {
             Object protocol = clients.common().get(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG);
             if (String.valueOf(protocol).strip().matches("(?i).*SSL")) {
-                List<HostPort> brokers = Stream.of(address.servers().split(",", -1))
-                        .flatMap(broker -> HostPort.parse(broker, PORT).stream())
-                        .toList();
+
                 new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                        .examine(brokers, CertificateExaminer.Preamble.NONE);
+                        .examine(named(address).toList(), CertificateExaminer.Preamble.NONE);
             }
             KafkaTopics topics = new KafkaTopics(address, clients, false);
             List<String> names = List.of(address.topic(), address.snapshots());
             Collection<TopicDescription> found = topics.describe(names).values();
             checkup.sound(Check.CONNECTION, "A broker accepts the login.");
+            examineBrokers(address, clients, found, checkup);
             if (found.size() < names.size()) {
                 checkup.reportNotSetUp();
                 topics.rehearseCreation();
@@ -53,26 +58,77 @@ final class KafkaExaminer {
                 Config config = configs.getOrDefault(
                         new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), new Config(List.of()));
                 examineSettings(new TopicConfigCheck(address), topic, config, checkup);
-                examineReplicas(topic, checkup);
+                examineReplicas(topic, config, checkup);
             }
+            checkup.leaveOpen(
+                    Question.RESTART, "Kafka does not sync writes to disk, so durability depends on the replicas.");
+            checkup.leaveOpen(
+                    Question.MEMBER_LOSS,
+                    "The replicas are in sync, but the controllers are not checked; run kafka-metadata-quorum.sh.");
+        }
+    }
+
+    private static Stream<HostPort> named(KafkaAddress address) {
+        return Stream.of(address.servers().split(",", -1)).flatMap(broker -> HostPort.parse(broker, PORT).stream());
+    }
+
+    /** Kafka counts a dead broker as in sync until its session expires, so this tries the brokers' ports. */
+    private static void examineBrokers(
+            KafkaAddress address, KafkaClientFactory clients, Collection<TopicDescription> topics, Checkup checkup) {
+        List<Node> replicas = topics.stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .flatMap(partition -> partition.replicas().stream())
+                .distinct()
+                .toList();
+        Stream<HostPort> advertised =
+                replicas.stream().filter(node -> !node.isEmpty()).map(node -> new HostPort(node.host(), node.port()));
+        List<String> down =
+                SilentHosts.among(Stream.concat(named(address), advertised).toList(), clients.timeout());
+        checkup.membersDown(down);
+        if (!down.isEmpty() || replicas.stream().anyMatch(Node::isEmpty)) {
+            checkup.leaveOpen(Question.SPACE, "The disks are checked only while all brokers run.");
+        } else if (!replicas.isEmpty()) {
+            examineDisks(clients, replicas, checkup);
+        }
+    }
+
+    private static void examineDisks(KafkaClientFactory clients, List<Node> brokers, Checkup checkup) {
+        try {
+            clients.answer(clients.admin()
+                            .describeLogDirs(brokers.stream().map(Node::id).toList())
+                            .allDescriptions())
+                    .forEach((broker, disks) -> disks.forEach((path, disk) -> checkup.disk(
+                            "broker=" + broker + " directory=" + path,
+                            disk.usableBytes().orElse(0),
+                            disk.totalBytes().orElse(0))));
+        } catch (LockException e) {
+            checkup.leaveOpen(
+                    Question.SPACE, "The brokers did not report their disks, which requires Describe on the cluster.");
         }
     }
 
     private static void examineSettings(
             TopicConfigCheck rules, TopicDescription topic, Config config, Checkup checkup) {
+
         try {
             rules.check(topic, config);
-            checkup.sound(Check.DURABILITY, "The topic is configured to retain its entries. topic=" + topic.name());
+            if (config.get("retention.ms") == null) {
+                checkup.leaveOpen(Question.DELETION, "The broker hides the topic's retention. topic=" + topic.name());
+            }
+            checkup.about(Question.DELETION)
+                    .sound(Check.DURABILITY, "The topic is configured to retain its entries. topic=" + topic.name());
         } catch (BackendUnavailableException unsafe) {
-            checkup.finding(
-                    Check.DURABILITY,
-                    String.valueOf(unsafe.getMessage()),
-                    Guarantee.LINEARIZABLE,
-                    "Apply the change shown in the finding. Until then, clients will refuse to open the topic.");
+            checkup.about(rules.discardsEntries(config) ? Question.DELETION : Question.LOCK_NOW)
+                    .finding(
+                            Check.DURABILITY,
+                            String.valueOf(unsafe.getMessage()),
+                            Guarantee.LINEARIZABLE,
+                            "Apply the change shown in the finding. Until then, clients will refuse to open the"
+                                    + " topic.");
         }
     }
 
-    private static void examineReplicas(TopicDescription topic, Checkup checkup) {
+    private static void examineReplicas(TopicDescription topic, Config config, Checkup checkup) {
         String field = " topic=" + topic.name();
         List<Integer> behind = topic.partitions().stream()
                 .filter(partition ->
@@ -94,8 +150,22 @@ final class KafkaExaminer {
                     "Some replicas are not in sync." + field + " partitions=" + behind,
                     Guarantee.PROGRESS,
                     "Start the brokers that are down.");
+        } else if (needsEveryReplica(topic, config)) {
+            checkup.finding(
+                    Check.REPLICATION,
+                    "A write needs every replica, so the loss of one broker stops all locks." + field,
+                    Guarantee.PROGRESS,
+                    "Give the topic three replicas, and set min.insync.replicas=2.");
         } else {
             checkup.sound(Check.REPLICATION, "All replicas are in sync." + field);
         }
+    }
+
+    private static boolean needsEveryReplica(TopicDescription topic, Config config) {
+        ConfigEntry needed = config.get("min.insync.replicas");
+        return needed != null
+                && needed.value() != null
+                && topic.partitions().stream()
+                        .anyMatch(partition -> partition.replicas().size() <= Long.parseLong(needed.value()));
     }
 }

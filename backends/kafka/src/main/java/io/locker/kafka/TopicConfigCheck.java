@@ -98,4 +98,14 @@ final class TopicConfigCheck {
             }
         }
     }
+
+    /** Returns whether compaction or retention would delete entries. */
+    boolean discardsEntries(Config config) {
+        return rules.stream()
+                .filter(rule -> rule.setting.equals("cleanup.policy") || rule.setting.startsWith("retention."))
+                .anyMatch(rule -> {
+                    ConfigEntry entry = config.get(rule.setting);
+                    return entry != null && entry.value() != null && !rule.isMet.test(entry.value());
+                });
+    }
 }
