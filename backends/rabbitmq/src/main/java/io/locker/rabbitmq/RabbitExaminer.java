@@ -5,10 +5,12 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.locker.api.LockException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
+import io.locker.internal.SilentHosts;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.HostPort;
+import io.locker.spi.Question;
 import java.io.IOException;
 import java.util.Objects;
 
@@ -30,6 +32,10 @@ final class RabbitExaminer {
         for (HostPort node : address.nodes()) {
             try {
                 examineNode(connector, node, checkup);
+                checkup.membersDown(SilentHosts.among(address.nodes(), request.requestTimeout()));
+                checkup.leaveOpen(Question.SPACE, "AMQP does not reveal free space; run rabbitmq-diagnostics status.");
+                checkup.leaveOpen(
+                        Question.DELETION, "AMQP does not reveal retention policies; run rabbitmqctl list_policies.");
                 return;
             } catch (IOException | ShutdownSignalException e) {
                 failure = RabbitErrors.unreachable(e, address);
