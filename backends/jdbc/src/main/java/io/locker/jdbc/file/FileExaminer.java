@@ -4,7 +4,9 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -20,6 +22,8 @@ final class FileExaminer {
     private FileExaminer() {}
 
     static void examine(BackendUri uri, Checkup checkup) {
+        checkup.claim(Question.RESTART, Question.SPACE);
+        checkup.leaveOpen(Question.MEMBER_LOSS, "The store is on one machine, so there is no failover to check.");
         if (FileBackendProvider.wouldCreateStore(uri)) {
             checkup.reportNotSetUp();
         }
@@ -28,7 +32,9 @@ final class FileExaminer {
             existing = existing.getParent();
         }
         try {
-            judge(Files.getFileStore(existing).type().toLowerCase(Locale.ROOT), checkup);
+            FileStore disk = Files.getFileStore(existing);
+            judge(disk.type().toLowerCase(Locale.ROOT), checkup);
+            checkup.disk("directory=" + existing, disk.getUsableSpace(), disk.getTotalSpace());
         } catch (IOException e) {
             checkup.notChecked(Check.DURABILITY, "The type of the file system cannot be read. detail=" + e);
         }

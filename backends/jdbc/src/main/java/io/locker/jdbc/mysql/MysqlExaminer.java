@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
+import io.locker.internal.SilentHosts;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
@@ -14,6 +15,7 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
+import io.locker.spi.Question;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
@@ -51,11 +53,12 @@ final class MysqlExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         MysqlAddress address = new MysqlAddress(request.uri(), PasswordSource.of(request));
+        List<HostPort> servers = address.hosts().stream()
+                .flatMap(host -> HostPort.parse(host, PORT).stream())
+                .toList();
         // An expired certificate stops only a client that verifies it.
         if (address.properties().getProperty("sslMode", "").startsWith("verify-")) {
-            List<HostPort> servers = address.hosts().stream()
-                    .flatMap(host -> HostPort.parse(host, PORT).stream())
-                    .toList();
+
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
                     .examine(servers, MysqlExaminer::requestTls);
         }
@@ -66,6 +69,8 @@ final class MysqlExaminer {
             } else {
                 examine(target, checkup);
             }
+            // The logins that follow reset the count of aborted connections, for which a server blocks a client.
+            checkup.membersDown(SilentHosts.among(servers, request.requestTimeout()));
             MysqlConnector.servers(address, request.requestTimeout()).examine(checkup);
         } catch (BackendUnavailableException e) {
             if (!address.wouldCreateDatabase(e)) {
@@ -106,6 +111,8 @@ final class MysqlExaminer {
     }
 
     private void examineServer(String prefix) {
+        checkup.claim(Question.RESTART);
+        checkup.leaveOpen(Question.SPACE, "The server does not report its free disk space.");
         sender.ask(Purpose.REQUEST, VARIABLES, ServerSettings::read)
                 .forEach(row -> variables.put(row.getKey(), row.getValue()));
         checkup.sound(Check.CONNECTION, "A writable server accepts the login.");

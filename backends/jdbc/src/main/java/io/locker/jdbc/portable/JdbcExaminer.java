@@ -12,6 +12,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
@@ -39,12 +40,13 @@ final class JdbcExaminer {
             if (!survey.examine(StoreKind.PORTABLE, checkup)) {
                 return;
             }
+            checkup.claim(Question.RESTART);
             examineServer(database, checkup);
             examineDurability(database, checkup);
             if (table.exists()) {
                 SqlStore store = new SqlStore(table, database, Policy.NEVER_INSTALL, request.time());
                 VersionedBackend.examine(store, request, checkup);
-                examineCapacity(store, timeout, checkup);
+                examineCapacity(store, timeout, checkup.about(Question.LOCK_NOW));
             } else {
                 checkup.reportNotSetUp();
             }
@@ -67,13 +69,15 @@ final class JdbcExaminer {
                     "JDBC does not show replicas; a failover to an asynchronous one can give a lock two holders.");
             return;
         }
-        checkup.finding(
-                Check.CONNECTION,
-                database.inMemory()
-                        ? "The database is in the memory of this process, so its locks exclude no other process."
-                        : "The database is embedded, so no other process can open it at the same time.",
-                database.inMemory() ? Guarantee.LINEARIZABLE : Guarantee.PROGRESS,
-                "Use the database's server, or file: for the processes of one machine.");
+        checkup.about(Question.ONE_STORE)
+                .finding(
+                        Check.CONNECTION,
+                        database.inMemory()
+                                ? "The database is in the memory of this process, so its locks exclude no other"
+                                        + " process."
+                                : "The database is embedded, so no other process can open it at the same time.",
+                        database.inMemory() ? Guarantee.LINEARIZABLE : Guarantee.PROGRESS,
+                        "Use the database's server, or file: for the processes of one machine.");
     }
 
     private static void examineDurability(Database database, Checkup checkup) {

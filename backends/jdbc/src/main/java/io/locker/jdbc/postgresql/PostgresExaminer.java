@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
 import io.locker.internal.CertificateExaminer;
 import io.locker.internal.PasswordSource;
+import io.locker.internal.SilentHosts;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
@@ -14,6 +15,7 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
 import io.locker.spi.HostPort;
+import io.locker.spi.Question;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -74,6 +76,28 @@ final class PostgresExaminer {
             select max_value - last_value from pg_sequences
             where schemaname = ? and sequencename = 'locker_revision' and last_value >= max_value * 0.9""";
 
+    /**
+     * Describes what has kept dead rows through 1,000 transactions and five seconds, once Locker's tables have 1,000 of
+     * them. Where the start is unknown, as for the sessions of other users, 4,000 transactions count as old.
+     */
+    private static final String OLD_SNAPSHOTS = """
+            select who || coalesce(' openFor=' || extract(epoch from now() - since)::bigint || 's', '')
+                || ' transactionsBehind=' || behind
+            from (select format('pid=%s user=%s application="%s"', pid, usename, application_name) who,
+                      xact_start since, greatest(age(backend_xmin), age(backend_xid)) behind
+                  from pg_stat_activity
+                  where (datname = current_database() or datid is null) and pid <> pg_backend_pid()
+                      and pid not in (select pid from pg_stat_progress_vacuum)
+                  union all
+                  select format('preparedTransaction="%s"', gid), prepared, age(transaction)
+                  from pg_prepared_xacts where database = current_database()
+                  union all
+                  select 'replicationSlot=' || slot_name, null, age(xmin) from pg_replication_slots) holders
+            where behind >= 1000 and coalesce(since < now() - interval '5 s', behind >= 4000)
+                and (select sum(n_dead_tup) from pg_stat_user_tables
+                     where schemaname = ? and relname like 'locker%') >= 1000
+            order by behind desc limit 3""";
+
     private final PostgresRequestSender calls;
     private final PostgresOptions options;
     private final String schema;
@@ -88,10 +112,10 @@ final class PostgresExaminer {
 
     static void examine(OpenRequest request, Checkup checkup) {
         PostgresAddress address = PostgresAddress.of(request.uri(), PasswordSource.of(request));
+        List<HostPort> servers = address.urls().stream()
+                .flatMap(url -> HostPort.parse(url.split("/", -1)[2], PORT).stream())
+                .toList();
         if (verifiesServer(address.settings())) {
-            List<HostPort> servers = address.urls().stream()
-                    .flatMap(url -> HostPort.parse(url.split("/", -1)[2], PORT).stream())
-                    .toList();
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
                     .examine(servers, PostgresExaminer::requestTls);
         }
@@ -101,6 +125,7 @@ final class PostgresExaminer {
         } else {
             examine(target, address.options(), checkup);
         }
+        checkup.membersDown(SilentHosts.among(servers, request.requestTimeout()));
         PostgresConnector.servers(address, request.requestTimeout()).examine(checkup);
     }
 
@@ -134,6 +159,7 @@ final class PostgresExaminer {
     }
 
     private void examineServer() {
+        checkup.claim(Question.RESTART);
         boolean isReadOnly = setting("transaction_read_only").equals("on");
         if (isReadOnly) {
             checkup.finding(
@@ -151,6 +177,7 @@ final class PostgresExaminer {
         if (!isReadOnly) {
             examineReplication();
             examineSequence();
+            examineOldSnapshots();
             examineWakeUps();
         }
     }
@@ -268,6 +295,22 @@ final class PostgresExaminer {
                             + remaining,
                     Guarantee.PROGRESS,
                     "Raise base in locker_epoch by one, and then run ALTER SEQUENCE locker_revision RESTART.");
+        }
+    }
+
+    private void examineOldSnapshots() {
+        try {
+            for (String holder : texts(OLD_SNAPSHOTS, options.schema())) {
+                checkup.finding(
+                        Check.CAPACITY,
+                        "An old transaction keeps dead rows in Locker's tables, so a lock gets slower with each use. "
+                                + holder,
+                        Guarantee.PROGRESS,
+                        "Let the transaction finish, or end it, for example with pg_terminate_backend(pid). If"
+                                + " dumps or reports run often, give Locker a database of its own.");
+            }
+        } catch (NotPermittedException | BackendUnavailableException e) {
+            checkup.notChecked(Check.CAPACITY, "The server did not list its transactions. detail=" + e.getMessage());
         }
     }
 

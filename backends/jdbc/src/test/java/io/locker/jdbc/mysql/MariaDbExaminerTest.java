@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
+import io.locker.spi.Question;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import io.locker.testkit.health.HealthContract;
+import io.locker.testkit.health.Plants;
 import io.locker.testkit.server.MariaDbLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
 import io.locker.testkit.server.TestServer;
@@ -17,12 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code locker doctor} finds on a real MariaDB. */
 @Tag("ci")
-final class MariaDbExaminerTest {
-    private static Examination examine(String address) {
-        return Examination.of(new MysqlBackendProvider(), address);
-    }
+final class MariaDbExaminerTest extends HealthContract {
 
-    private static void assertFinds(String address, String pattern) {
+    private void assertFinds(String address, String pattern) {
         assertThat(examine(address).findings()).singleElement().asString().matches(pattern);
     }
 
@@ -49,6 +49,7 @@ final class MariaDbExaminerTest {
 
     @Test
     @Tag("slow")
+    @Plants({Question.RESTART, Question.MEMBER_LOSS})
     void onlyPlantedSettingsAreFound(@TempDir Path folder) {
         TestCertificate made = TestCertificate.make(folder, "san=ip:127.0.0.1");
         try (TestServer server = TestServers.own(new MariaDbLaunchConfig(

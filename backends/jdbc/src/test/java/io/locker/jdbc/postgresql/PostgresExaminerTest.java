@@ -2,10 +2,15 @@ package io.locker.jdbc.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.Locker;
+import io.locker.LockerOptions;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
+import io.locker.spi.Question;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import io.locker.testkit.health.HealthContract;
+import io.locker.testkit.health.Plants;
 import io.locker.testkit.server.PgBouncerLaunchConfig;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
@@ -14,6 +19,9 @@ import io.locker.testkit.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -22,15 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code locker doctor} finds on a real PostgreSQL. */
 @Tag("ci")
-final class PostgresExaminerTest {
+final class PostgresExaminerTest extends HealthContract {
     private static final PostgresLaunchConfig SOUND = new PostgresLaunchConfig(List.of(), 0);
 
-    private static Examination examine(String address) {
-        return Examination.of(new PostgresBackendProvider(), address);
-    }
-
     /** Skips the probe for wake-ups, which has a time limit of its own. */
-    private static List<String> findings(PostgresTestSchema schema) {
+    private List<String> findings(PostgresTestSchema schema) {
         return examine(schema.address("listen=false")).findings();
     }
 
@@ -42,6 +46,7 @@ final class PostgresExaminerTest {
     }
 
     @Test
+    @Plants(Question.RESTART)
     void onlyPlantedSettingsAreFound() {
         try (TestServer server = TestServers.own(SOUND)) {
             PostgresTestSchema schema = PostgresTestSchema.on(server);
@@ -75,6 +80,7 @@ final class PostgresExaminerTest {
     }
 
     @Test
+    @Plants(Question.SPACE)
     void aSequenceThatIsAlmostExhaustedIsFound() {
         try (PostgresTestSchema schema = PostgresTestSchema.shared()) {
             schema.open().close();
@@ -125,6 +131,7 @@ final class PostgresExaminerTest {
     }
 
     @Test
+    @Plants(Question.MEMBER_LOSS)
     void aStandbyMustBeSynchronous() {
         try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
                 TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary))) {
@@ -189,6 +196,46 @@ final class PostgresExaminerTest {
                     .anyMatch(finding -> finding.matches("CERTIFICATE .*expires soon. server=127.0.0.1:.*"))
                     .anyMatch(finding -> finding.matches("CERTIFICATE .*expires soon. parameter=ca .*"))
                     .anyMatch(finding -> finding.startsWith("CLOCK LINEARIZABLE"));
+        }
+    }
+
+    @Test
+    void aHostOfTheAddressThatIsDownIsFound() {
+        try (PostgresTestSchema schema = PostgresTestSchema.shared()) {
+            String down = "127.0.0.1:" + TestServers.freePort();
+
+            assertThat(examine(schema.address("listen=false").replace("@", "@" + down + ","))
+                            .findings())
+                    .anyMatch(finding -> finding.startsWith("REPLICATION") && finding.contains(down));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    @Plants(Question.SPACE)
+    void anOldTransactionIsNamedWhileItKeepsDeadRows() throws SQLException, InterruptedException {
+        try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
+            PostgresTestSchema schema = PostgresTestSchema.on(server);
+            schema.open().close();
+            String address = schema.address("listen=false");
+            try (Connection dump = schema.connect();
+                    Statement statement = dump.createStatement()) {
+                statement.execute("set application_name = 'nightly'");
+                statement.execute("begin isolation level repeatable read; select 1");
+                assertThat(examine(address).results()).noneMatch(result -> result.check() == Check.CAPACITY);
+
+                try (Locker locker =
+                        Locker.open(address, LockerOptions.defaults().withKeptLocks(false))) {
+                    for (int cycle = 0; cycle < 1_100; cycle++) {
+                        locker.lock("a").acquire().close();
+                    }
+                }
+
+                assertThat(awaitAnswer(address, Question.SPACE, Status.FINDING))
+                        .contains("pid=", "nightly", "openFor=");
+                statement.execute("commit");
+                assertThat(examine(address).results()).noneMatch(result -> result.check() == Check.CAPACITY);
+            }
         }
     }
 }
