@@ -7,18 +7,25 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import io.locker.versioned.StoreTls;
 import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Examines a cluster for {@code locker doctor}. */
 final class KubernetesExaminer {
+    private static final String LEASE_COUNT = "count/leases.coordination.k8s.io";
+    private static final Pattern COUNT = Pattern.compile("([0-9]{1,9})(k|M|)");
+
     private KubernetesExaminer() {}
 
     static void examine(OpenRequest request, Checkup checkup) {
+        checkup.claim(Question.SPACE);
         Duration timeout = request.requestTimeout();
         try (LeaseStore store = LeaseStore.of(request)) {
             examineCertificates(store.cluster(), request, checkup);
@@ -28,6 +35,7 @@ final class KubernetesExaminer {
             for (Check check : List.of(Check.DURABILITY, Check.REPLICATION)) {
                 checkup.notChecked(check, "The API server does not show clients how its storage is set up.");
             }
+            examineQuotas(store, timeout, checkup);
             boolean canLock = List.of("watch").containsAll(missing);
             if (canLock) {
                 VersionedBackend.examine(store, request, checkup);
@@ -95,5 +103,41 @@ final class KubernetesExaminer {
         } catch (LockException e) {
             checkup.notChecked(Check.VERSION, "The API server did not report its version. detail=" + e.getMessage());
         }
+    }
+
+    private static void examineQuotas(LeaseStore store, Duration timeout, Checkup checkup) {
+        String path = "/api/v1/namespaces/" + store.cluster().namespace() + "/resourcequotas";
+        try {
+            for (Node quota :
+                    store.call(new ApiRequest("list", path, ""), timeout).body().list("items")) {
+                long limit = count(quota.text("status", "hard", LEASE_COUNT));
+                long used = count(quota.text("status", "used", LEASE_COUNT));
+                if (limit >= 0 && used >= 0) {
+                    checkup.quota(
+                            "resourceQuota=" + quota.text("metadata", "name"),
+                            used,
+                            limit,
+                            "Raise " + LEASE_COUNT + " in the ResourceQuota.");
+                }
+            }
+        } catch (LockException e) {
+            checkup.leaveOpen(
+                    Question.SPACE,
+                    "The API server did not report the namespace's quotas, which requires list on resourcequotas.");
+        }
+    }
+
+    /** The server writes 2000 as {@code 2k}. Returns -1 for a text that is not such a count. */
+    private static long count(String quantity) {
+        Matcher count = COUNT.matcher(quantity);
+        if (!count.matches()) {
+            return -1;
+        }
+        return Long.parseLong(count.group(1))
+                * switch (count.group(2)) {
+                    case "k" -> 1_000;
+                    case "M" -> 1_000_000;
+                    default -> 1;
+                };
     }
 }

@@ -14,12 +14,15 @@ import io.locker.api.NotPermittedException;
 import io.locker.internal.NotSetUp;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
+import io.locker.spi.Question;
 import io.locker.spi.TimeSource;
 import io.locker.spi.UserHome;
 import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
+import io.locker.testkit.health.HealthContract;
+import io.locker.testkit.health.Plants;
 import io.locker.testkit.server.KubernetesLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
 import io.locker.versioned.VersionedBackend;
@@ -42,7 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Credentials, permissions and other programs' Leases on a real API server. */
 @Tag("ci")
-final class KubernetesServerTest {
+final class KubernetesServerTest extends HealthContract {
     private static final Duration TIMEOUT = Await.EVENTUALLY;
     private static final LockerOptions PATIENT = LockerOptions.defaults()
             .withLease(Duration.ofMinutes(2))
@@ -71,10 +74,6 @@ final class KubernetesServerTest {
 
     private static void awaitPermission(LeaseStore client) {
         Await.until("the Role is in effect", () -> catchRuntimeException(() -> client.get("f", TIMEOUT)) == null);
-    }
-
-    private static Examination examine(String address) {
-        return Examination.of(new KubernetesBackendProvider(), address);
     }
 
     /** Mounts a token as the kubelet does. It is valid for as long as the Secret exists. */
@@ -280,5 +279,35 @@ final class KubernetesServerTest {
                 .matches(NotSetUp::caused);
         assertThat(store.administer("GET", LEASES, "").list("items"))
                 .noneMatch(lease -> lease.text("metadata", "name").startsWith(store.prefix()));
+    }
+
+    @Test
+    @Plants(Question.SPACE)
+    void doctorFindsAQuotaOfLeasesThatIsNearlyUsedUp() {
+        grant("""
+                kind: Role
+                metadata: {name: all}
+                rules: [{apiGroups: ["*"], resources: [leases, resourcequotas], verbs: ["*"]}]
+                ---
+                kind: RoleBinding
+                metadata: {name: all}
+                roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: all}
+                subjects:
+                  - kind: ServiceAccount
+                    name: locker-client
+                """);
+        String quotas = "/api/v1/namespaces/" + namespace + "/resourcequotas";
+        String hard = "hard: {count/leases.coordination.k8s.io: 2000}";
+        store.administer("POST", quotas, "metadata: {name: few}\nspec: {" + hard + "}");
+        // The test's cluster has no controller that counts the Leases.
+        String status = "metadata: {name: few}\nstatus: {" + hard + ", used: {count/leases.coordination.k8s.io: ";
+
+        store.administer("PUT", quotas + "/few/status", status + "0}}");
+        assertThat(awaitAnswer(addressInOwnNamespace(), Question.SPACE, Status.SOUND))
+                .contains("limit=2000");
+
+        store.administer("PUT", quotas + "/few/status", status + "1900}}");
+        assertThat(awaitAnswer(addressInOwnNamespace(), Question.SPACE, Status.FINDING))
+                .contains("resourceQuota=few");
     }
 }
