@@ -6,6 +6,7 @@ import io.locker.dynamodb.request.DynamoDbRequests;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
+import io.locker.spi.Question;
 import io.locker.versioned.StoreRunner.Kind;
 import java.time.Duration;
 import java.util.List;
@@ -116,7 +117,9 @@ record DynamoDbTable(TableDescription description) {
 
     /** Reports the table's settings to {@code locker doctor}. */
     void examine(Checkup checkup) {
-        checkup.sound(Check.DURABILITY, "DynamoDB confirms a write after it has stored it durably.");
+        checkup.notChecked(Check.DURABILITY, "Amazon promises durable writes, which a client cannot observe.");
+        checkup.leaveOpen(Question.MEMBER_LOSS, "DynamoDB does not show its servers.");
+        checkup.leaveOpen(Question.SPACE, "Only CloudWatch shows how much of the table's capacity is in use.");
         checkup.sound(
                 Check.REPLICATION,
                 "The table is in one region or is strongly consistent. replicas="

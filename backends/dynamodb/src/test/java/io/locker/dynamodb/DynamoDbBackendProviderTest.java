@@ -18,6 +18,7 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Checkup.Status;
 import io.locker.testkit.Examination;
+import io.locker.testkit.health.HealthContract;
 import io.locker.testkit.server.DynaliteLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** Addresses, the checks of the table, and {@code locker doctor}. */
 @Tag("ci")
-final class DynamoDbBackendProviderTest {
+final class DynamoDbBackendProviderTest extends HealthContract {
     private static final String REPLICAS = "\"Replicas\": [{\"RegionName\": \"eu-west-1\"}],";
     private static final String STREAM = "\"StreamSpecification\": {\"StreamViewType\": \"NEW_AND_OLD_IMAGES\"},";
 
@@ -162,7 +163,7 @@ final class DynamoDbBackendProviderTest {
 
         assertThatThrownBy(() -> provider.openExisting(request(place.address(), SOON)))
                 .matches(NotSetUp::caused);
-        Examination examination = Examination.of(provider, place.address());
+        Examination examination = examine(place.address());
 
         assertThat(examination.findings()).isEmpty();
         assertThat(examination.checks(Status.SOUND))
