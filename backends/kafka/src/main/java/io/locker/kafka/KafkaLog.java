@@ -225,8 +225,9 @@ final class KafkaLog implements LogBackend {
 
     private BackendUnavailableException lost(long begin) {
         return new BackendUnavailableException(
-                "The log has lost its first entries and has no snapshot of them, so the holders are unknown. Delete"
-                        + " the topics to start afresh. place=" + topicPartition + " first=" + (begin + 1),
+                "The log has lost its first entries and has no snapshot of them, so the holders are unknown; stop all"
+                        + " clients, delete the topic and its snapshots, and restart the clients. place="
+                        + topicPartition + " first=" + (begin + 1) + " snapshots=" + snapshots.topic(),
                 null);
     }
 

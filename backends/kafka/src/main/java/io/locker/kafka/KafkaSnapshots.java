@@ -157,6 +157,10 @@ final class KafkaSnapshots {
      */
     record AvailableSnapshots(long begin, Optional<SnapshotHeader> newest) {}
 
+    String topic() {
+        return topicPartition.topic();
+    }
+
     /** Finds the start of the log and the newest snapshot. */
     AvailableSnapshots survey(Uuid topic) {
         return survey(topic, Long.MAX_VALUE);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
+import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.replica.LogEntry;
 import io.locker.replica.LogEntryCodec;
@@ -25,8 +26,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -133,6 +138,37 @@ final class KafkaLostTailTest {
                             .isGreaterThan(next.token());
                 }
             }
+        }
+    }
+
+    /** Deleting records moves the start of the log, as retention does. */
+    @Test
+    void aCutLogGrantsNothingTwiceAndWorksAgainAfterTheAdvisedSteps() throws Exception {
+        KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
+        FencingToken last;
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", testTopic.broker()));
+                Locker running = Locker.open(testTopic.address(), OPTIONS);
+                Hold held = running.lock("a").acquire()) {
+            admin.deleteRecords(Map.of(new TopicPartition(testTopic.topic(), 0), RecordsToDelete.beforeOffset(-1)))
+                    .all()
+                    .get();
+
+            assertThatThrownBy(() -> Locker.open(testTopic.address(), OPTIONS))
+                    .hasMessageContainingAll(
+                            "lost its first entries",
+                            "stop all clients, delete the topic",
+                            "snapshots=" + testTopic.topic() + "-snapshots");
+            try (Hold other = running.lock("b").acquire(within(Await.SOON))) {
+                last = other.token();
+            }
+            assertThat(held.isValid()).isTrue();
+        }
+
+        testTopic.delete(testTopic.topic(), testTopic.topic() + "-snapshots");
+
+        try (Locker restarted = Locker.open(testTopic.address(), OPTIONS);
+                Hold next = restarted.lock("a").acquire(within(Await.SOON))) {
+            assertThat(next.token()).isGreaterThan(last);
         }
     }
 }

@@ -40,7 +40,8 @@ final class RabbitLogIdentityFinder {
                 }
                 if (arrival.offset() >= end && !begins) {
                     throw BackendUnavailableException.lasting(
-                            "The stream has dropped its first messages, and no remaining message identifies the log. "
+                            "The stream has dropped its first messages, and no remaining message identifies the log; "
+                                    + RabbitErrors.AFTER_RETENTION + ' '
                                     + link.location().shown(),
                             null);
                 }

@@ -92,9 +92,8 @@ final class RabbitSnapshots {
         }
         if (found != null || first > 0) {
             throw new BackendUnavailableException(
-                    "The stream has dropped entries that no snapshot covers; wait until another client has saved a"
-                            + " snapshot, or delete the stream. first=" + (first + 1) + ' '
-                            + link.location().shown(),
+                    "The stream has dropped entries that no snapshot covers; " + RabbitErrors.AFTER_RETENTION
+                            + " first=" + (first + 1) + ' ' + link.location().shown(),
                     null);
         }
         return Optional.empty();

@@ -9,6 +9,7 @@ import com.rabbitmq.client.Channel;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.rabbitmq.RabbitMessage.Kind;
@@ -88,6 +89,39 @@ final class RabbitRetentionTest {
                 assertThat(newcomer.madeAt()).isEqualTo(made);
                 assertThat(newcomer.newest()).contains(new Snapshot(last, "state"));
             }
+        }
+    }
+
+    /** Another program's messages push the entries out, and cause no snapshot. */
+    @Test
+    @Tag("slow")
+    void aCutStreamGrantsNothingTwiceAndWorksAgainAfterTheAdvisedSteps() throws Exception {
+        LockerOptions options =
+                LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Await.EVENTUALLY);
+        open().close();
+        FencingToken last;
+        try (Locker running = Locker.open(testStream.uri(), options);
+                Hold held = running.lock("a").acquire()) {
+            last = held.token();
+            for (int i = 0; i < MORE_THAN_IT_KEEPS; i += 100) {
+                testStream.operate(channel -> fill(channel, new byte[LENGTH], 100));
+                try (Hold other = running.lock("b" + i).acquire(within(Await.EVENTUALLY))) {
+                    last = other.token();
+                }
+            }
+
+            try (Locker newcomer = Locker.open(testStream.uri(), options)) {
+                assertThatThrownBy(() -> newcomer.lock("a").tryAcquire())
+                        .hasMessageContaining(RabbitErrors.AFTER_RETENTION);
+            }
+            assertThat(held.isValid()).isTrue();
+        }
+
+        testStream.delete();
+
+        try (Locker restarted = Locker.open(testStream.uri(), options);
+                Hold next = restarted.lock("a").acquire(within(Await.SOON))) {
+            assertThat(next.token()).isGreaterThan(last);
         }
     }
 
