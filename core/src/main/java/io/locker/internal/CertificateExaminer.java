@@ -5,7 +5,6 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.HostPort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -91,8 +90,7 @@ public final class CertificateExaminer {
 
     private void examineServer(HostPort server, Preamble preamble) {
         ChainRecorder recorder = new ChainRecorder();
-        try (Socket plain = new Socket()) {
-            plain.connect(new InetSocketAddress(server.host(), server.port()), timeoutMillis);
+        try (Socket plain = HostAddress.connect(server, timeoutMillis)) {
             plain.setSoTimeout(timeoutMillis);
             preamble.exchange(plain);
             SSLContext context = SSLContext.getInstance("TLS");

@@ -6,9 +6,11 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +83,7 @@ public final class HostRotation<H> {
      * @param host the silent host; ignored if it is not in this rotation
      */
     public void reportSilent(H host) {
-        move(host, order().size() - 1);
+        move(host, Integer.MAX_VALUE);
     }
 
     /**
@@ -95,8 +97,25 @@ public final class HostRotation<H> {
         return new Round<>(this, deadline);
     }
 
-    private void move(H host, int index) {
+    /** Replaces a group of hosts. Those that remain keep their order, and new ones follow the group's first host. */
+    void replace(Predicate<H> group, List<H> members) {
         order.updateAndGet(hosts -> {
+            Set<H> next = new LinkedHashSet<>();
+            for (H host : hosts) {
+                if (!group.test(host) || members.contains(host)) {
+                    next.add(host);
+                }
+                if (group.test(host)) {
+                    members.stream().filter(member -> !hosts.contains(member)).forEach(next::add);
+                }
+            }
+            return List.copyOf(next);
+        });
+    }
+
+    private void move(H host, int position) {
+        order.updateAndGet(hosts -> {
+            int index = Math.min(position, hosts.size() - 1);
             if (hosts.get(index).equals(host) || !hosts.contains(host)) {
                 return hosts;
             }
@@ -125,6 +144,7 @@ public final class HostRotation<H> {
         private long share;
         private @Nullable E error;
         private Failure errorKind = Failure.UNSUITABLE;
+        private boolean errorIsOfUnusedAddress;
 
         private Round(HostRotation<H> rotation, long deadline) {
             this.rotation = rotation;
@@ -184,9 +204,10 @@ public final class HostRotation<H> {
          */
         public void failed(E cause, Failure kind) {
             rotation.reportSilent(host());
-            if (error == null || kind.compareTo(errorKind) > 0) {
+            if (error == null || kind.compareTo(errorKind) > 0 || (kind == errorKind && errorIsOfUnusedAddress)) {
                 error = cause;
                 errorKind = kind;
+                errorIsOfUnusedAddress = host instanceof HostAddress address && address.isUnused(cause);
             }
             boolean slow = rotation.clock.getAsLong() - attemptStart > share / 2;
             if (slow && kind == Failure.UNREACHABLE && slowHost == null && !untried.isEmpty()) {

@@ -1,9 +1,11 @@
 package io.locker.dynamodb;
 
+import io.locker.internal.RotatingResolver;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
@@ -43,6 +45,7 @@ final class SuspendableHttpClient implements SdkHttpClient {
     private final Supplier<SSLContext> tls;
     private final Deque<SdkHttpClient> idle = new ConcurrentLinkedDeque<>();
     private final AtomicInteger generation = new AtomicInteger();
+    private final RotatingResolver resolver = new RotatingResolver();
     private volatile boolean closed;
 
     SuspendableHttpClient(Supplier<SSLContext> tls) {
@@ -67,6 +70,9 @@ final class SuspendableHttpClient implements SdkHttpClient {
                 try {
                     return buffered(exchange.call());
                 } catch (IOException e) {
+                    if (generation.get() == born) { // an older request went to an address that is no longer in front
+                        resolver.reportFailure(request.httpRequest().host());
+                    }
                     // The fault has probably hit the idle connections too, and each would cost another timeout.
                     suspend();
                     throw unsent.available() < content.length
@@ -104,6 +110,7 @@ final class SuspendableHttpClient implements SdkHttpClient {
     private SdkHttpClient newClient(SdkHttpRequest target) {
         return ApacheHttpClient.builder()
                 .maxConnections(1)
+                .dnsResolver(name -> resolver.resolve(name).toArray(InetAddress[]::new))
                 .connectionMaxIdleTime(MAX_IDLE)
                 .useIdleConnectionReaper(false)
                 .socketTimeout(Duration.ofDays(1)) // the SDK aborts each request at its own timeout

@@ -17,4 +17,10 @@ final class DynamoDbOutageTest extends OutageContract {
     protected int connectionLimit() {
         return DynamoDbRequests.MAX_REQUESTS + DynamoDbRequests.MAX_HEARTBEATS;
     }
+
+    /** Only the first request shows that the server is frozen, and it takes the whole timeout. */
+    @Override
+    protected boolean passesFrozenAddressOnOpen() {
+        return false;
+    }
 }

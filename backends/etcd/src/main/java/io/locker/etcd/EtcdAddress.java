@@ -72,4 +72,10 @@ record EtcdAddress(
     public String toString() {
         return endpoints.stream().map(URI::getAuthority).collect(Collectors.joining(",")) + prefix;
     }
+
+    List<HostPort> members() {
+        return endpoints.stream()
+                .flatMap(member -> HostPort.parse(member.getHost(), member.getPort()).stream())
+                .toList();
+    }
 }

@@ -16,7 +16,9 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.locker.internal.DaemonThreads;
+import io.locker.internal.HostAddress;
 import io.locker.internal.TlsOptions;
+import io.locker.spi.HostPort;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
@@ -49,8 +51,8 @@ final class EtcdChannelFactory implements AutoCloseable {
     }
 
     /** Returns a channel that has not connected yet, with the current contents of the files for TLS. */
-    ManagedChannel create(URI member) {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(host(member), member.getPort())
+    ManagedChannel create(HostAddress member) {
+        NettyChannelBuilder builder = builderFor(member)
                 .eventLoopGroup(loop)
                 .channelType(NioSocketChannel.class)
                 .directExecutor()
@@ -65,21 +67,28 @@ final class EtcdChannelFactory implements AutoCloseable {
                 .build();
     }
 
-    private static String host(URI member) {
-        return member.getHost().replace("[", "").replace("]", "");
+    URI uriOf(HostAddress member) {
+        return URI.create((tls == null ? "http://" : "https://") + member.name());
+    }
+
+    private static NettyChannelBuilder builderFor(HostAddress member) {
+        HostPort name = member.name();
+        return member.ip() == null
+                ? NettyChannelBuilder.forAddress(name.host(), name.port())
+                : NettyChannelBuilder.forAddress(member.socketAddress()).overrideAuthority(name.toString());
     }
 
     /** Returns a source of sockets to a member, with the current contents of the files for TLS. */
-    Supplier<CompletableFuture<Channel>> sockets(URI member) {
+    Supplier<CompletableFuture<Channel>> sockets(HostAddress member) {
         SSLContext context = tls == null ? null : tls.load().context();
         // Looking up the host blocks, so neither the caller nor the I/O thread does it.
         return () -> CompletableFuture.supplyAsync(
-                        () -> new InetSocketAddress(host(member), member.getPort()),
-                        task -> DaemonThreads.start("locker-etcd-lookup", task))
+                        member::socketAddress, task -> DaemonThreads.start("locker-etcd-lookup", task))
                 .thenCompose(address -> connect(address, member, context));
     }
 
-    private CompletableFuture<Channel> connect(InetSocketAddress address, URI member, @Nullable SSLContext context) {
+    private CompletableFuture<Channel> connect(
+            InetSocketAddress address, HostAddress member, @Nullable SSLContext context) {
         CompletableFuture<Channel> connected = new CompletableFuture<>();
         var unused = new Bootstrap()
                 .group(loop)
@@ -97,8 +106,9 @@ final class EtcdChannelFactory implements AutoCloseable {
         return connected;
     }
 
-    private static SslHandler tlsHandler(SSLContext context, URI member) {
-        SSLEngine engine = context.createSSLEngine(host(member), member.getPort());
+    private static SslHandler tlsHandler(SSLContext context, HostAddress member) {
+        SSLEngine engine =
+                context.createSSLEngine(member.name().host(), member.name().port());
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

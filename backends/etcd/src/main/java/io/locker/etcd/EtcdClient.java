@@ -13,15 +13,18 @@ import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
 import io.locker.etcd.proto.WatchResponse;
+import io.locker.internal.AddressRotation;
 import io.locker.internal.Credentials;
+import io.locker.internal.HostAddress;
 import io.locker.internal.HostRotation;
 import io.locker.internal.LoginBackoff;
 import io.locker.internal.RevisionCatchUp;
+import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,7 +51,7 @@ final class EtcdClient implements AutoCloseable {
     private final Duration timeout;
     private final TimeSource time;
     private final EtcdTransport transport;
-    private final HostRotation<URI> members;
+    private final AddressRotation members;
     private final RevisionCatchUp revisions;
     private final ReentrantLock loggingIn = new ReentrantLock();
     private final LoginBackoff logins;
@@ -61,7 +64,7 @@ final class EtcdClient implements AutoCloseable {
         this.address = address;
         this.timeout = timeout;
         this.time = time;
-        members = new HostRotation<>(address.endpoints(), time::nanos);
+        members = new AddressRotation(address.members(), time::nanos);
         logins = new LoginBackoff(time);
         revisions = new RevisionCatchUp(address.toString(), "Restore a snapshot with etcdutl's --bump-revision.", time);
         transport = new EtcdTransport(address.tls(), hasSeveralMembers() ? timeout.dividedBy(3) : timeout, time);
@@ -71,7 +74,8 @@ final class EtcdClient implements AutoCloseable {
     static EtcdClient connect(EtcdAddress address, Duration timeout, TimeSource time) {
         EtcdClient client = new EtcdClient(address, timeout, time);
         try {
-            client.transport.prepare(client.members.order().get(0));
+            client.members.refresh(timeout.dividedBy(3));
+            client.transport.prepare(client.members.known().order().get(0));
             RangeResponse unused = client.range(EtcdRequests.KeyRange.only(address.prefix() + "/"), client.deadline());
             return client;
         } catch (RuntimeException e) {
@@ -206,15 +210,17 @@ final class EtcdClient implements AutoCloseable {
     private <Q extends Message, R extends Message> R callMembers(
             MethodDescriptor<Q, R> method, Q request, boolean idempotent, long deadline) throws EtcdException {
         boolean isLogin = request instanceof LoginRequest;
-        Map<URI, EtcdException> unusable = new HashMap<>();
+        Map<HostPort, EtcdException> unusable = new HashMap<>();
+        Set<HostAddress> failed = new HashSet<>();
         EtcdException passing = null;
-        HostRotation.Round<URI, EtcdException> round = null;
+        HostRotation.Round<HostAddress, EtcdException> round = null;
         while (true) {
             String usedToken = isLogin ? "" : token(deadline);
             round = nextAttempt(round, deadline);
+            HostAddress tried = round.host();
             try {
                 R response = transport.call(
-                        new Target(round.host(), usedToken),
+                        new Target(tried, usedToken),
                         method,
                         request,
                         idempotent ? round.deadline() : writeDeadline(deadline));
@@ -222,7 +228,7 @@ final class EtcdClient implements AutoCloseable {
                 return response;
             } catch (EtcdException e) {
                 if (e.kind() == Kind.MEMBER_UNUSABLE) {
-                    unusable.put(round.host(), e);
+                    unusable.put(tried.name(), e);
                 } else {
                     passing = e;
                 }
@@ -231,12 +237,17 @@ final class EtcdClient implements AutoCloseable {
                     round = null;
                 } else if (FAULTS_OF_ONE_MEMBER.contains(e.kind())) {
                     round.failed(e, HostRotation.Failure.UNREACHABLE);
+                    failed.add(tried);
+                    members.refresh(Duration.ZERO);
                 } else {
                     throw e;
                 }
-                if ((e.mayHaveWritten() && !idempotent)
-                        || unusable.size() == members.order().size()) {
+                if (e.mayHaveWritten() && !idempotent) {
                     throw e;
+                }
+                if (members.known().order().stream()
+                        .allMatch(member -> failed.contains(member) && unusable.containsKey(member.name()))) {
+                    throw unusable.getOrDefault(tried.name(), e);
                 }
                 // An attempt without time for its response would only turn a known outcome into an unknown one.
                 if (deadline - time.nanos() < Math.min(2 * PAUSE, timeout.toNanos() / 2)) {
@@ -247,15 +258,15 @@ final class EtcdClient implements AutoCloseable {
     }
 
     /** Advances to the next member. After the last one, pauses and starts a new round. */
-    private HostRotation.Round<URI, EtcdException> nextAttempt(
-            HostRotation.@Nullable Round<URI, EtcdException> round, long deadline) {
+    private HostRotation.Round<HostAddress, EtcdException> nextAttempt(
+            HostRotation.@Nullable Round<HostAddress, EtcdException> round, long deadline) {
         if (round != null) {
             if (round.next()) {
                 return round;
             }
             pause(deadline);
         }
-        return nextAttempt(members.round(deadline), deadline);
+        return nextAttempt(members.known().round(deadline), deadline);
     }
 
     /** A write that times out cannot be sent to the next member, so it gets more than an equal share of the time. */
@@ -325,7 +336,7 @@ final class EtcdClient implements AutoCloseable {
 
     /** Watches a key at the present member, as {@link EtcdTransport#watch} does. */
     CompletableFuture<?> watch(String key, Consumer<WatchResponse> responses) {
-        Target target = new Target(members.order().get(0), Objects.requireNonNullElse(token, ""));
+        Target target = new Target(members.known().order().get(0), Objects.requireNonNullElse(token, ""));
         return transport.watch(target, EtcdRequests.watch(key), responses);
     }
 

@@ -4,15 +4,14 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.etcd.proto.StatusRequest;
 import io.locker.etcd.proto.StatusResponse;
 import io.locker.internal.CertificateExaminer;
+import io.locker.internal.HostAddress;
 import io.locker.internal.PasswordSource;
 import io.locker.internal.SeparateServers;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;
-import io.locker.spi.HostPort;
 import io.locker.spi.Question;
-import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,11 +23,8 @@ final class EtcdExaminer {
         checkup.claim(Question.MEMBER_LOSS, Question.SPACE);
         EtcdAddress address = EtcdAddress.of(request.uri(), PasswordSource.of(request));
         if (address.tls() != null) {
-            List<HostPort> members = address.endpoints().stream()
-                    .flatMap(member -> HostPort.parse(member.getHost(), member.getPort()).stream())
-                    .toList();
             new CertificateExaminer(request.uri(), request.requestTimeout(), checkup)
-                    .examine(members, CertificateExaminer.Preamble.NONE);
+                    .examine(address.members(), CertificateExaminer.Preamble.NONE);
         }
         try (EtcdClient client = EtcdClient.connect(address, request.requestTimeout(), request.time())) {
             checkup.sound(Check.CONNECTION, "A member accepts the login.");
@@ -43,8 +39,8 @@ final class EtcdExaminer {
     }
 
     /** Identifies each member by its cluster. It asks once and does not log in, which is costly for the server. */
-    static SeparateServers<URI> clusters(EtcdAddress address, OpenRequest request) {
-        return new SeparateServers<>(address.endpoints(), member -> {
+    static SeparateServers<HostAddress> clusters(EtcdAddress address, OpenRequest request) {
+        return SeparateServers.atEachAddress(address.members(), member -> {
             try (EtcdTransport transport = new EtcdTransport(address.tls(), request.requestTimeout(), request.time())) {
                 long cluster = transport
                         .call(

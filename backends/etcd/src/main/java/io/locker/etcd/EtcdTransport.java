@@ -6,10 +6,10 @@ import io.grpc.Status;
 import io.locker.api.BackendUnavailableException;
 import io.locker.etcd.proto.WatchRequest;
 import io.locker.etcd.proto.WatchResponse;
+import io.locker.internal.HostAddress;
 import io.locker.internal.TlsOptions;
 import io.locker.spi.TimeSource;
 import java.net.SocketTimeoutException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,17 +38,17 @@ final class EtcdTransport implements AutoCloseable {
     private final Duration connectTimeout;
     private final TimeSource time;
     private final Set<OpenWatch> watches = ConcurrentHashMap.newKeySet();
-    private final Set<URI> withoutGrpc = ConcurrentHashMap.newKeySet();
+    private final Set<HostAddress> withoutGrpc = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<URI, Current> connections = new HashMap<>();
+    private final Map<HostAddress, Current> connections = new HashMap<>();
     private boolean closed;
 
     /** One member, and the authentication token to send to it; the token is empty without a login. */
-    record Target(URI member, String token) {}
+    record Target(HostAddress member, String token) {}
 
     private record Current(EtcdConnection connection, long usedAt) {}
 
-    private record OpenWatch(URI member, CompletableFuture<Status> call) {}
+    private record OpenWatch(HostAddress member, CompletableFuture<Status> call) {}
 
     EtcdTransport(@Nullable TlsOptions tls, Duration connectTimeout, TimeSource time) {
         this.connectTimeout = connectTimeout;
@@ -57,7 +57,7 @@ final class EtcdTransport implements AutoCloseable {
     }
 
     /** Starts to connect. Loading gRPC takes a while, which should not count against a request. */
-    void prepare(URI member) {
+    void prepare(HostAddress member) {
         EtcdConnection unused = connection(member);
     }
 
@@ -76,7 +76,7 @@ final class EtcdTransport implements AutoCloseable {
     }
 
     /** Changes from gRPC to the gateway, and returns true; or, if the gateway has failed too, back to gRPC. */
-    private boolean switchProtocol(URI member, EtcdConnection failed) {
+    private boolean switchProtocol(HostAddress member, EtcdConnection failed) {
         boolean toGateway = failed instanceof EtcdGrpcConnection;
         if (toGateway) {
             withoutGrpc.add(member);
@@ -120,7 +120,7 @@ final class EtcdTransport implements AutoCloseable {
         return Status.DEADLINE_EXCEEDED.withCause(new SocketTimeoutException(what));
     }
 
-    private EtcdConnection connection(URI member) {
+    private EtcdConnection connection(HostAddress member) {
         lock.lock();
         try {
             if (closed) {
@@ -142,14 +142,14 @@ final class EtcdTransport implements AutoCloseable {
         }
     }
 
-    private EtcdConnection open(URI member) {
+    private EtcdConnection open(HostAddress member) {
         return withoutGrpc.contains(member)
-                ? EtcdGatewayConnection.open(member, channels.sockets(member))
+                ? EtcdGatewayConnection.open(channels.uriOf(member), channels.sockets(member))
                 : EtcdGrpcConnection.open(channels.create(member));
     }
 
     /** The other requests on the connection keep their own deadlines. A watch has none, so it starts again. */
-    private void discard(URI member, EtcdConnection connection) {
+    private void discard(HostAddress member, EtcdConnection connection) {
         connection.retire();
         watches.stream()
                 .filter(open -> open.member().equals(member))

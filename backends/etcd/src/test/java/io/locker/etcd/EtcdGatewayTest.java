@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
+import io.locker.internal.HostAddress;
 import io.locker.internal.TlsOptions;
 import io.locker.spi.BackendUri;
+import io.locker.spi.HostPort;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
 import io.locker.testkit.Await;
@@ -14,7 +16,7 @@ import io.locker.testkit.WakeRecorder;
 import io.locker.testkit.server.EtcdLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
 import io.locker.testkit.server.TestServers;
-import java.net.URI;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -104,8 +106,10 @@ final class EtcdGatewayTest {
             EtcdTestStore.takeTurns("etcds://127.0.0.1:" + secure.port() + prefix + parameters);
 
             // A client would already stop at its attempt with gRPC.
-            URI wrongName = URI.create("https://localhost:" + secure.port());
-            EtcdConnection connection = EtcdGatewayConnection.open(wrongName, channels.sockets(wrongName));
+            HostAddress wrongName =
+                    new HostAddress(new HostPort("localhost", secure.port()), InetAddress.getLoopbackAddress());
+            EtcdConnection connection =
+                    EtcdGatewayConnection.open(channels.uriOf(wrongName), channels.sockets(wrongName));
             assertThat(EtcdException.ofConnect(Await.get(connection.established())))
                     .hasMessageContaining("TLS handshake with etcd failed");
         }

@@ -13,6 +13,7 @@ import io.locker.spi.StoreSessions;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.WakeRecorder;
+import io.locker.testkit.outage.NamedHost;
 import io.locker.testkit.server.EtcdLaunchConfig;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.TestCertificate;
@@ -254,5 +255,16 @@ final class EtcdSecurityTest {
                 "--client-cert-auth",
                 "--bcrypt-cost=4",
                 "--trusted-ca-file=" + files.certificate()));
+    }
+
+    @Test
+    @Tag("slow")
+    void tlsVerifiesTheHostNameAtEachOfItsAddresses(@TempDir Path folder) throws Exception {
+        TestCertificate made = TestCertificate.make(folder, NamedHost.CERTIFIED);
+        try (TestServer server = startWithTls(made)) {
+            NamedHost.assertVerifiesName(
+                    folder,
+                    server.url() + "?ca=" + made.certificate() + "&cert=" + made.certificate() + "&key=" + made.key());
+        }
     }
 }

@@ -10,12 +10,13 @@ import io.locker.etcd.EtcdRequests.KeyRange;
 import io.locker.etcd.EtcdTransport.Target;
 import io.locker.etcd.proto.RangeResponse;
 import io.locker.internal.DaemonThreads;
+import io.locker.internal.HostAddress;
 import io.locker.memory.VirtualTime;
+import io.locker.spi.HostPort;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.EtcdLaunchConfig;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.TestServers;
-import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -40,7 +41,7 @@ final class EtcdTransportTest {
     }
 
     private RangeResponse read(int port, long deadline) throws EtcdException {
-        Target target = new Target(URI.create("http://127.0.0.1:" + port), "");
+        Target target = new Target(HostAddress.of(new HostPort("127.0.0.1", port)), "");
         return transport.call(target, EtcdMethods.RANGE, EtcdRequests.range(KeyRange.only("/absent")), deadline);
     }
 

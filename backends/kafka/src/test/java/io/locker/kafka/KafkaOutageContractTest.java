@@ -96,4 +96,10 @@ final class KafkaOutageContractTest extends OutageContract {
         }
         return topic;
     }
+
+    /** Kafka's client passes either kind of address, but not one after the other. */
+    @Override
+    protected boolean passesFrozenAddressOnOpen() {
+        return false;
+    }
 }

@@ -59,4 +59,10 @@ final class KubernetesOutageTest extends OutageContract {
     protected void clientsRecoverFromAnEmptyRestart() throws ExecutionException {
         super.clientsRecoverFromAnEmptyRestart();
     }
+
+    /** The server's certificate has fixed names; {@link RouteTest} covers several addresses. */
+    @Override
+    protected boolean acceptsAnyHostName() {
+        return false;
+    }
 }

@@ -77,7 +77,7 @@ interface MongoClientSource {
                 MongoClientSettings settings = address.settings(password, context, timeout);
                 ReplicaSetCheck check =
                         new ReplicaSetCheck(settings.getClusterSettings().getRequiredReplicaSetName());
-                client = MongoClients.create(MongoClientSettings.builder(settings)
+                client = MongoClients.create(MongoAddressRotation.addTo(settings, timeout)
                         .applyToServerSettings(server -> server.addServerListener(check))
                         .build());
                 replicaSet = check;

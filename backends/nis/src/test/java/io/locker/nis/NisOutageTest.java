@@ -87,4 +87,10 @@ class NisOutageTest extends OutageContract {
         makeAccounts();
         super.clientsRecoverFromAnEmptyRestart();
     }
+
+    /** The proxy covers only one of three ports. */
+    @Override
+    protected boolean acceptsAnyHostName() {
+        return false;
+    }
 }

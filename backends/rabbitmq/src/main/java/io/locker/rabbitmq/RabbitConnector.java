@@ -1,15 +1,19 @@
 package io.locker.rabbitmq;
 
-import com.rabbitmq.client.Address;
+import com.rabbitmq.client.AddressResolver;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ConnectionFactory;
+import com.rabbitmq.client.DnsRecordIpAddressResolver;
+import com.rabbitmq.client.ResolvedInetAddress;
+import io.locker.internal.AddressRotation;
 import io.locker.internal.DaemonThreads;
-import io.locker.internal.HostRotation;
+import io.locker.internal.HostAddress;
 import io.locker.internal.LoginBackoff;
 import io.locker.internal.TlsOptions;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -43,7 +47,7 @@ final class RabbitConnector {
     private final boolean mayCreate;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), DAEMONS);
-    private final HostRotation<HostPort> nodes;
+    private final AddressRotation nodes;
     private final LoginBackoff logins;
     private volatile @Nullable RabbitSocket latest;
 
@@ -60,7 +64,7 @@ final class RabbitConnector {
         this.location = location;
         this.timeout = timeout;
         this.time = time;
-        nodes = new HostRotation<>(location.nodes(), time::nanos);
+        nodes = AddressRotation.spreading(location.nodes(), time::nanos);
         logins = new LoginBackoff(time);
     }
 
@@ -86,12 +90,12 @@ final class RabbitConnector {
         return timeout.toNanos();
     }
 
-    HostRotation<HostPort> nodes() {
+    AddressRotation nodes() {
         return nodes;
     }
 
     /** Creates the socket for the next attempt to connect. */
-    RabbitSocket newSocket(HostPort node) {
+    RabbitSocket newSocket(HostAddress node) {
         RabbitSocket socket = new RabbitSocket(node, time, threads);
         latest = socket;
         return socket;
@@ -121,7 +125,7 @@ final class RabbitConnector {
 
     private ConnectionWithSocket connect(RabbitSocket socket, @Nullable String password, long deadline)
             throws IOException {
-        HostPort node = socket.node();
+
         ConnectionFactory factory = new ConnectionFactory();
         factory.setUsername(location.login().user());
         factory.setPassword(password);
@@ -146,7 +150,7 @@ final class RabbitConnector {
             factory.enableHostnameVerification();
         }
         factory.setSocketConfigurator(factory.getSocketConfigurator().andThen(socket::attach));
-        List<Address> addresses = List.of(new Address(node.host(), node.port()));
+        AddressResolver addresses = resolverOf(socket.node());
         TimeSource.Timer share = time.at(deadline, socket::abort);
         try {
             return new ConnectionWithSocket(factory.newConnection(threads, addresses, CLIENT_NAME), socket);
@@ -156,5 +160,14 @@ final class RabbitConnector {
             share.cancel();
             socket.recordProgress();
         }
+    }
+
+    /** An IP address from a look-up carries its host name, against which TLS verifies the certificate. */
+    private static AddressResolver resolverOf(HostAddress node) {
+        HostPort name = node.name();
+        InetAddress ip = node.ip();
+        return ip == null
+                ? new DnsRecordIpAddressResolver(name.host(), name.port())
+                : () -> List.of(new ResolvedInetAddress(name.host(), ip, name.port()));
     }
 }

@@ -4,12 +4,12 @@ import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.locker.api.LockException;
 import io.locker.internal.CertificateExaminer;
+import io.locker.internal.HostAddress;
 import io.locker.internal.PasswordSource;
 import io.locker.internal.SilentHosts;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
-import io.locker.spi.HostPort;
 import io.locker.spi.Question;
 import java.io.IOException;
 import java.util.Objects;
@@ -29,7 +29,8 @@ final class RabbitExaminer {
         }
         RabbitConnector connector = new RabbitConnector(address, request.requestTimeout(), request.time(), false);
         LockException failure = null;
-        for (HostPort node : address.nodes()) {
+        connector.nodes().refresh(request.requestTimeout());
+        for (HostAddress node : connector.nodes().known().order()) {
             try {
                 examineNode(connector, node, checkup);
                 checkup.membersDown(SilentHosts.among(address.nodes(), request.requestTimeout()));
@@ -44,7 +45,7 @@ final class RabbitExaminer {
         throw Objects.requireNonNull(failure);
     }
 
-    private static void examineNode(RabbitConnector connector, HostPort node, Checkup checkup) throws IOException {
+    private static void examineNode(RabbitConnector connector, HostAddress node, Checkup checkup) throws IOException {
         long deadline = connector.time().nanos() + connector.timeout();
         Connection connection =
                 connector.connect(connector.newSocket(node), deadline).connection();

@@ -8,12 +8,12 @@ import com.rabbitmq.client.ShutdownSignalException;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.internal.HostAddress;
 import io.locker.internal.HostRotation;
 import io.locker.internal.HostRotation.Failure;
 import io.locker.rabbitmq.RabbitConnector.ConnectionWithSocket;
 import io.locker.rabbitmq.RabbitMessage.Kind;
 import io.locker.rabbitmq.RabbitStreamReader.Arrival;
-import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ final class RabbitLogConnection {
      * @param above a new log gets a creation time later than this
      */
     static RabbitLogConnection open(RabbitConnector network, long above, long deadline) {
-        HostRotation.Round<HostPort, BackendUnavailableException> round =
+        HostRotation.Round<HostAddress, BackendUnavailableException> round =
                 network.nodes().round(deadline);
         while (round.next()) {
             try {
@@ -104,7 +104,7 @@ final class RabbitLogConnection {
 
     /** Only the login is limited to the node's share of the time, because creating a stream can take longer. */
     private static RabbitLogConnection open(
-            RabbitConnector network, HostRotation.Round<HostPort, ?> round, long above, long deadline) {
+            RabbitConnector network, HostRotation.Round<HostAddress, ?> round, long above, long deadline) {
         RabbitSocket socket = network.newSocket(round.host());
         TimeSource.Timer watch = network.time().at(deadline, socket::abort);
         ConnectionWithSocket wire = null;
@@ -173,7 +173,7 @@ final class RabbitLogConnection {
         RabbitSocket socket = wire.socket();
         boolean unconfirmed = !numbersByTag.isEmpty() && time.nanos() - awaitsConfirmSince >= silence;
         if (blocked == null && (unconfirmed || socket.isSilentFor(silence))) {
-            network.nodes().reportSilent(socket.node());
+            network.nodes().known().reportSilent(socket.node());
             fail(new BackendUnavailableException(
                     "RabbitMQ did not respond in time. node=" + socket.node() + ' '
                             + location().shown(),
@@ -294,7 +294,10 @@ final class RabbitLogConnection {
             numbersByTag.put(publishing.getNextPublishSeqNo(), number);
             // Mandatory, so that a message to a deleted stream is returned instead of silently dropped.
             publishing.basicPublish("", location().stream(), true, MessageProperties.MINIMAL_PERSISTENT_BASIC, message);
-        } catch (IOException | ShutdownSignalException e) {
+        } catch (IOException e) {
+            fail(RabbitErrors.ended(e)); // the next request may come before the driver has noticed
+            throw RabbitErrors.lost(e);
+        } catch (ShutdownSignalException e) {
             throw RabbitErrors.lost(e);
         } finally {
             if (watch != null) {

@@ -1,6 +1,6 @@
 package io.locker.rabbitmq;
 
-import io.locker.spi.HostPort;
+import io.locker.internal.HostAddress;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
 import java.net.Socket;
@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
 
 /** The socket of one connection or attempt to connect, and when the broker last responded on it. Thread-safe. */
 final class RabbitSocket {
-    private final HostPort node;
+    private final HostAddress node;
     private final TimeSource time;
     private final Executor closer;
     private volatile @Nullable Socket socket;
     private volatile long progressAt;
 
-    RabbitSocket(HostPort node, TimeSource time, Executor closer) {
+    RabbitSocket(HostAddress node, TimeSource time, Executor closer) {
         this.node = node;
         this.time = time;
         this.closer = closer;
         progressAt = time.nanos();
     }
 
-    HostPort node() {
+    HostAddress node() {
         return node;
     }
 

@@ -11,6 +11,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
+import io.locker.testkit.outage.NamedHost;
 import io.locker.testkit.outage.ProxiedAddress;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.FaultProxy.Direction;
@@ -50,7 +51,7 @@ final class RabbitSecurityTest {
 
     @BeforeAll
     static void startServer() throws Exception {
-        TestCertificate right = TestCertificate.make(folder, "san=ip:127.0.0.1");
+        TestCertificate right = TestCertificate.make(folder, NamedHost.CERTIFIED);
         trusted = right.certificate();
         key = right.key();
         Files.writeString(folder.resolve("definitions.json"), definitions());
@@ -228,5 +229,11 @@ final class RabbitSecurityTest {
         assertThatThrownBy(() -> Locker.open(as("reader", "locker")))
                 .isInstanceOf(NotPermittedException.class)
                 .hasMessageStartingWith("This RabbitMQ user lacks a permission. user=reader");
+    }
+
+    @Test
+    @Tag("slow")
+    void tlsVerifiesTheHostNameAtEachOfItsAddresses() throws Exception {
+        NamedHost.assertVerifiesName(folder, secure("named", trusted));
     }
 }

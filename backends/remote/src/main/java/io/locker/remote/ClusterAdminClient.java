@@ -7,6 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
+import io.locker.internal.HostAddress;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Checkup;
 import io.locker.spi.HostPort;
@@ -16,7 +17,6 @@ import io.locker.wire.proto.ClusterGrpc.ClusterBlockingStub;
 import io.locker.wire.proto.Proto;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -436,9 +436,7 @@ public final class ClusterAdminClient implements AutoCloseable {
     /** A change may take many minutes, so a quick status request first checks whether the node is frozen. */
     private Object done(Consumer<ClusterBlockingStub> change, ClusterBlockingStub stub) {
         try {
-            Proto.StatusResponse unused = stub.withDeadlineAfter(
-                            Math.min(PROBE_NANOS, timeout.toNanos()), TimeUnit.NANOSECONDS)
-                    .status(Proto.StatusRequest.getDefaultInstance());
+            Proto.StatusResponse unused = probe(stub);
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
                 throw e;
@@ -460,19 +458,44 @@ public final class ClusterAdminClient implements AutoCloseable {
     }
 
     private <T> T ask(HostPort node, Function<ClusterBlockingStub, T> call) {
+        HostAddress address = respondingAddress(node);
         try {
-            return askAt(node, call);
+            return askAt(address, call);
         } catch (StatusRuntimeException e) {
-            HostPort other = GrpcPortDiscovery.isLikely(e) ? GrpcPortDiscovery.grpc(node, location.security()) : null;
+            HostPort other =
+                    GrpcPortDiscovery.isLikely(e) ? GrpcPortDiscovery.grpc(address, location.security()) : null;
             if (other == null) {
                 throw e;
             }
-            return askAt(other, call);
+            return askAt(new HostAddress(other, address.ip()), call);
         }
     }
 
-    private <T> T askAt(HostPort node, Function<ClusterBlockingStub, T> call) {
-        ManagedChannel channel = network.channel(node, new InetSocketAddress(node.host(), node.port()));
+    /** Finds a responding address by a status request, because a change must not be sent twice. */
+    private HostAddress respondingAddress(HostPort node) {
+        List<HostAddress> all = HostAddress.lookUp(node);
+        return all.stream()
+                .filter(address -> all.size() == 1 || responds(address))
+                .findFirst()
+                .orElse(all.get(0));
+    }
+
+    private boolean responds(HostAddress address) {
+        try {
+            Proto.StatusResponse unused = askAt(address, this::probe);
+            return true;
+        } catch (StatusRuntimeException e) {
+            return RemoteErrors.isRefusal(e) || GrpcPortDiscovery.isLikely(e);
+        }
+    }
+
+    private Proto.StatusResponse probe(ClusterBlockingStub stub) {
+        return stub.withDeadlineAfter(Math.min(PROBE_NANOS, timeout.toNanos()), TimeUnit.NANOSECONDS)
+                .status(Proto.StatusRequest.getDefaultInstance());
+    }
+
+    private <T> T askAt(HostAddress node, Function<ClusterBlockingStub, T> call) {
+        ManagedChannel channel = network.channel(node.name(), node.socketAddress());
         try {
             ClusterBlockingStub stub =
                     ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS);

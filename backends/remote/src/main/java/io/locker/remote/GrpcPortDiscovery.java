@@ -1,14 +1,16 @@
 package io.locker.remote;
 
-import static java.net.HttpURLConnection.HTTP_OK;
-
+import io.locker.internal.HostAddress;
 import io.locker.internal.TlsOptions;
 import io.locker.spi.HostPort;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.Proxy;
-import java.net.URL;
-import javax.net.ssl.HttpsURLConnection;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  * also present a certificate.
  */
 final class GrpcPortDiscovery {
-    private static final String HEADER = "Locker-Grpc-Port";
+    private static final Pattern RESPONSE =
+            Pattern.compile("(?is)HTTP/1\\.[01] 200 .*?\r\nLocker-Grpc-Port: *([0-9]+)\r\n");
+    private static final int MAX_RESPONSE_BYTES = 8_192;
     private static final int PATIENCE = 2_000;
 
     private GrpcPortDiscovery() {}
@@ -34,31 +38,34 @@ final class GrpcPortDiscovery {
         return false;
     }
 
-    /** Asks an HTTP port for the node's gRPC address; returns null if it gets none. Blocks only briefly. */
-    static @Nullable HostPort grpc(HostPort node, @Nullable TlsOptions security) {
-        try {
-            HttpURLConnection connection = connection(node, security);
-            try {
-                String port = connection.getResponseCode() == HTTP_OK ? connection.getHeaderField(HEADER) : null;
-                HostPort other = port == null ? null : node.at(port).orElse(null);
-                return node.equals(other) ? null : other;
-            } finally {
-                connection.disconnect();
-            }
+    /**
+     * Asks an HTTP port for the node's gRPC address; returns null if it gets none. Blocks only briefly. The JDK's HTTP
+     * clients would try only the first IP address of a name.
+     */
+    static @Nullable HostPort grpc(HostAddress address, @Nullable TlsOptions security) {
+        HostPort node = address.name();
+        try (Socket plain = new Socket(Proxy.NO_PROXY)) {
+            plain.connect(address.socketAddress(), PATIENCE);
+            plain.setSoTimeout(PATIENCE);
+            Socket socket = security == null ? plain : secure(plain, node, security);
+            socket.getOutputStream()
+                    .write(("GET /livez HTTP/1.1\r\nHost: " + node + "\r\nConnection: close\r\n\r\n")
+                            .getBytes(StandardCharsets.US_ASCII));
+            Matcher port = RESPONSE.matcher(
+                    new String(socket.getInputStream().readNBytes(MAX_RESPONSE_BYTES), StandardCharsets.US_ASCII));
+            HostPort other = port.lookingAt() ? node.at(port.group(1)).orElse(null) : null;
+            return node.equals(other) ? null : other;
         } catch (IOException e) {
             return null; // the user gets the original gRPC error
         }
     }
 
-    private static HttpURLConnection connection(HostPort node, @Nullable TlsOptions security) throws IOException {
-        URL url = new URL(security == null ? "http" : "https", node.host(), node.port(), "/livez");
-        HttpURLConnection connection = (HttpURLConnection) url.openConnection(Proxy.NO_PROXY);
-        if (security != null && connection instanceof HttpsURLConnection secured) {
-            secured.setSSLSocketFactory(security.load().context().getSocketFactory());
-        }
-        connection.setConnectTimeout(PATIENCE);
-        connection.setReadTimeout(PATIENCE);
-        connection.setInstanceFollowRedirects(false);
-        return connection;
+    private static Socket secure(Socket plain, HostPort node, TlsOptions security) throws IOException {
+        SSLSocket tls = (SSLSocket)
+                security.load().context().getSocketFactory().createSocket(plain, node.host(), node.port(), true);
+        SSLParameters parameters = tls.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        tls.setSSLParameters(parameters);
+        return tls;
     }
 }

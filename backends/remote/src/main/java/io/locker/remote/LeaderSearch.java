@@ -3,6 +3,7 @@ package io.locker.remote;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.Backoff;
 import io.locker.internal.DaemonThreads;
+import io.locker.internal.HostAddress;
 import io.locker.remote.RemoteConnection.ConnectionContext;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
@@ -213,7 +214,7 @@ final class LeaderSearch implements AutoCloseable {
             failure = RemoteErrors.unreachable(node, why);
         }
         HostPort instead = GrpcPortDiscovery.isLikely(why)
-                ? GrpcPortDiscovery.grpc(node, location.security())
+                ? GrpcPortDiscovery.grpc(new HostAddress(node, target.number()), location.security())
                 : RemoteErrors.leader(why);
         if (instead != null) {
             next.addFirst(new Target(instead, null));

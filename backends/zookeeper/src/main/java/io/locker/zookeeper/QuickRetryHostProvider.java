@@ -1,13 +1,11 @@
 package io.locker.zookeeper;
 
-import io.locker.internal.HostRotation;
-import io.locker.spi.HostPort;
+import io.locker.internal.AddressRotation;
+import io.locker.internal.HostAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import org.apache.zookeeper.client.HostProvider;
-import org.apache.zookeeper.client.StaticHostProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,18 +19,18 @@ final class QuickRetryHostProvider implements HostProvider {
     /** A healthy server must have time to answer, however short the request timeout is. */
     private static final long MIN_HANDSHAKE_MILLIS = 1_000;
 
-    private final HostRotation<HostPort> servers;
+    private final AddressRotation servers;
     private final int firstDivisor;
-    private volatile @Nullable HostPort current;
+    private volatile @Nullable HostAddress current;
     private volatile boolean retired;
 
-    QuickRetryHostProvider(ZooKeeperAddress address, Duration requestTimeout, HostRotation<HostPort> servers) {
+    QuickRetryHostProvider(ZooKeeperAddress address, Duration requestTimeout, AddressRotation servers) {
         this.servers = servers;
         // A silent minority may use up half of the request timeout.
-        int minority = Math.max(1, (servers.order().size() - 1) / 2);
+        int minority = Math.max(1, (servers.known().order().size() - 1) / 2);
         long handshakeMillis = Math.max(MIN_HANDSHAKE_MILLIS, requestTimeout.toMillis() / 2 / minority);
         int divisor = (int) ((address.sessionTimeoutMillis() + handshakeMillis - 1) / handshakeMillis);
-        firstDivisor = servers.order().size() == 1 ? 1 : divisor; // a slow server is better than none
+        firstDivisor = servers.known().order().size() == 1 ? 1 : divisor; // a slow server is better than none
     }
 
     /**
@@ -42,7 +40,7 @@ final class QuickRetryHostProvider implements HostProvider {
      */
     @Override
     public int size() {
-        int usual = Math.max(HANDSHAKES_PER_TIMEOUT, servers.order().size());
+        int usual = Math.max(HANDSHAKES_PER_TIMEOUT, servers.known().order().size());
         return current != null ? usual : Math.max(usual, firstDivisor);
     }
 
@@ -50,11 +48,10 @@ final class QuickRetryHostProvider implements HostProvider {
     @Override
     public InetSocketAddress next(long spinDelay) {
         reportFailure();
-        HostPort server = servers.order().get(0);
+        servers.refresh(Duration.ofMillis(MIN_HANDSHAKE_MILLIS));
+        HostAddress server = servers.known().order().get(0);
         current = server;
-        // Resolves the name again, and picks one of its addresses at random.
-        return new StaticHostProvider(List.of(InetSocketAddress.createUnresolved(server.host(), server.port())))
-                .next(0);
+        return server.socketAddress();
     }
 
     /** Moves the current server to the end of the rotation, which this provider then no longer changes. */
@@ -64,9 +61,9 @@ final class QuickRetryHostProvider implements HostProvider {
     }
 
     private void reportFailure() {
-        HostPort failed = current;
+        HostAddress failed = current;
         if (failed != null && !retired) {
-            servers.reportSilent(failed);
+            servers.known().reportSilent(failed);
         }
     }
 

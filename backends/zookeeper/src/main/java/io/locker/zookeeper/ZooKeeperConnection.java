@@ -1,9 +1,9 @@
 package io.locker.zookeeper;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.AddressRotation;
 import io.locker.internal.Credentials;
 import io.locker.internal.DaemonThreads;
-import io.locker.internal.HostRotation;
 import io.locker.internal.LoginBackoff;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
@@ -45,7 +45,7 @@ final class ZooKeeperConnection implements AutoCloseable {
     private final ZooKeeperAddress address;
     private final Duration timeout;
     private final TimeSource time;
-    private final HostRotation<HostPort> servers;
+    private final AddressRotation servers;
     private final LoginBackoff logins;
     private final AtomicLong connects = new AtomicLong();
     private volatile long silentSince;
@@ -67,7 +67,8 @@ final class ZooKeeperConnection implements AutoCloseable {
         this.time = time;
         List<HostPort> shuffled = new ArrayList<>(address.servers());
         Collections.shuffle(shuffled); // Spreads clients over the ensemble.
-        servers = new HostRotation<>(shuffled, time::nanos);
+        servers = AddressRotation.spreading(shuffled, time::nanos);
+        servers.refresh(timeout.dividedBy(3)); // the number of addresses determines the first handshake's timeout
         logins = new LoginBackoff(time);
     }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.locker.api.LockException;
 import io.locker.internal.CertificateExaminer;
+import io.locker.internal.HostAddress;
 import io.locker.internal.PasswordSource;
 import io.locker.internal.SeparateServers;
 import io.locker.internal.SilentHosts;
@@ -15,7 +16,6 @@ import io.locker.spi.HostPort;
 import io.locker.spi.Question;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.Instant;
@@ -105,9 +105,9 @@ final class ZooKeeperExaminer {
 
     /** Sends {@code srvr}, the only four-letter command that ZooKeeper allows by default. */
     private static String status(HostPort server, Duration timeout) throws IOException {
-        try (Socket socket = new Socket()) {
-            int millis = (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
-            socket.connect(new InetSocketAddress(server.host(), server.port()), millis);
+
+        int millis = (int) Math.max(1, Math.min(Integer.MAX_VALUE, timeout.toMillis()));
+        try (Socket socket = HostAddress.connect(server, millis)) {
             socket.setSoTimeout(millis);
             socket.getOutputStream().write("srvr".getBytes(US_ASCII));
             return new String(socket.getInputStream().readNBytes(MAX_STATUS_BYTES), US_ASCII);

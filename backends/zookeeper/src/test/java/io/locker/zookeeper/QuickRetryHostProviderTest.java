@@ -2,7 +2,7 @@ package io.locker.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.internal.HostRotation;
+import io.locker.internal.AddressRotation;
 import io.locker.spi.BackendUri;
 import java.time.Duration;
 import java.util.stream.Collectors;
@@ -20,7 +20,7 @@ final class QuickRetryHostProviderTest {
         BackendUri uri = BackendUri.parse("zookeeper://" + hosts + "?sessionTimeout=" + sessionMillis);
         ZooKeeperAddress address = ZooKeeperAddress.of(uri);
         return new QuickRetryHostProvider(
-                address, Duration.ofMillis(requestMillis), new HostRotation<>(address.servers(), () -> 0));
+                address, Duration.ofMillis(requestMillis), new AddressRotation(address.servers(), () -> 0));
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
 import io.locker.testkit.Await;
+import io.locker.testkit.outage.NamedHost;
 import io.locker.testkit.server.TestCertificate;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
@@ -83,7 +84,7 @@ final class ZooKeeperSecurityTest {
     @Test
     @Tag("slow")
     void bothSidesPresentCertificatesThatCanBeRenewed(@TempDir Path folder) throws Exception {
-        TestCertificate made = TestCertificate.make(folder, "san=ip:127.0.0.1");
+        TestCertificate made = TestCertificate.make(folder, NamedHost.CERTIFIED);
         Path both = Files.writeString(
                 folder.resolve("both.pem"), Files.readString(made.key()) + Files.readString(made.certificate()));
         int port = TestServers.freePort();
@@ -106,6 +107,7 @@ final class ZooKeeperSecurityTest {
             ZooKeeperTestStore.assertRefusedForGood(address + "?ca=" + folder.resolve("none"), "cannot be read");
 
             String files = "?ca=" + made.certificate() + "&cert=" + made.certificate() + "&key=" + made.key();
+            NamedHost.assertVerifiesName(folder, address + files);
             try (Locker running = Locker.open(address + files)) {
                 running.lock("before")
                         .acquire(AcquireOptions.within(Await.SOON))

@@ -1,14 +1,13 @@
 package io.locker.jdbc.mysql;
 
+import io.locker.internal.HostAddress;
 import io.locker.jdbc.connection.Connections;
-import io.locker.spi.HostPort;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -31,7 +30,6 @@ final class GreetedSocket extends Socket {
     /** The driver property that holds the socket. */
     private static final String PROPERTY = "lockerSocket";
 
-    private static final int PORT = 3306;
     private static final int HEADER_BYTES = 4;
     private static final int LONGEST_GREETING = 1_024;
     private static final int ERROR_PACKET = 0xff;
@@ -55,11 +53,10 @@ final class GreetedSocket extends Socket {
         }
     }
 
-    static GreetedSocket connect(String host, long deadline) throws SQLException {
-        HostPort server = HostPort.parse(host, PORT).orElseThrow();
+    static GreetedSocket connect(HostAddress host, long deadline) throws SQLException {
         GreetedSocket socket = new GreetedSocket();
         try {
-            socket.connect(new InetSocketAddress(server.host(), server.port()), Connections.millisUntil(deadline));
+            socket.connect(host.socketAddress(), Connections.millisUntil(deadline));
             socket.setSoTimeout(Connections.millisUntil(deadline));
             socket.peekAtGreeting();
             return socket;
@@ -105,11 +102,11 @@ final class GreetedSocket extends Socket {
                 && (ByteBuffer.wrap(greeting).order(ByteOrder.LITTLE_ENDIAN).getShort(capabilities) & CLIENT_SSL) == 0;
     }
 
-    /** Makes the driver use this socket, and without TLS if the server offers none. */
-    void configure(Properties properties) {
+    /** Makes the driver use this socket, and without TLS if that is optional and the server offers none. */
+    void configure(Properties properties, boolean isTlsOptional) {
         properties.setProperty("socketFactory", Factory.class.getName());
         properties.putAll(Map.of(PROPERTY, this));
-        if (!offersTls) {
+        if (isTlsOptional && !offersTls) {
             properties.setProperty("sslMode", "disable");
         }
     }

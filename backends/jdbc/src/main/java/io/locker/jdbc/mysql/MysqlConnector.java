@@ -1,5 +1,7 @@
 package io.locker.jdbc.mysql;
 
+import io.locker.internal.AddressRotation;
+import io.locker.internal.HostAddress;
 import io.locker.internal.HostRotation;
 import io.locker.internal.HostRotation.Failure;
 import io.locker.internal.SeparateServers;
@@ -9,10 +11,12 @@ import io.locker.jdbc.connection.ConnectionPool;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.LoginHints;
 import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.HostPort;
 import java.net.ConnectException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
@@ -24,14 +28,20 @@ import org.mariadb.jdbc.Driver;
 final class MysqlConnector implements ConnectionOpener {
     private final Driver driver = new Driver();
     private final MysqlAddress address;
-    private final HostRotation<String> hosts;
+    private final AddressRotation hosts;
 
     /** The hosts without TLS, if the driver cannot use a {@link GreetedSocket}. A host that was down is asked again. */
     private final Set<String> withoutTls = ConcurrentHashMap.newKeySet();
 
     MysqlConnector(MysqlAddress address) {
         this.address = address;
-        hosts = new HostRotation<>(address.hosts(), System::nanoTime);
+        hosts = new AddressRotation(hostsOf(address), System::nanoTime);
+    }
+
+    private static List<HostPort> hostsOf(MysqlAddress address) {
+        return address.hosts().stream()
+                .map(host -> HostPort.parse(host, 0).orElseThrow())
+                .toList();
     }
 
     static ConnectionPool pool(MysqlAddress address, int connections) {
@@ -48,7 +58,7 @@ final class MysqlConnector implements ConnectionOpener {
 
     @Override
     public Opened open(long deadline) throws SQLException {
-        HostRotation.Round<String, SQLException> round = hosts.round(deadline);
+        HostRotation.Round<HostAddress, SQLException> round = hosts.round(deadline);
         while (round.next()) {
             Connection connection = null;
             try {
@@ -57,7 +67,7 @@ final class MysqlConnector implements ConnectionOpener {
                 // The driver knows the effect of init_connect only after a statement.
                 connection.setAutoCommit(true);
                 round.succeeded();
-                return new Opened(connection, round.host());
+                return new Opened(connection, round.host().toString());
             } catch (SQLException e) {
                 if (connection != null) {
                     Connections.closeQuietly(connection);
@@ -77,18 +87,19 @@ final class MysqlConnector implements ConnectionOpener {
                 : Failure.UNREACHABLE;
     }
 
-    private Connection connect(String host, long deadline) throws SQLException {
+    private Connection connect(HostAddress server, long deadline) throws SQLException {
+        String host = server.name().toString();
         Properties properties = address.properties();
-        if (!address.isTlsOptional()) {
+        if (!address.isTlsOptional() && (server.ip() == null || !GreetedSocket.isVisibleToDriver())) {
             return logIn(host, properties, deadline);
         }
         if (!GreetedSocket.isVisibleToDriver()) {
             return logInByTrial(host, properties, deadline);
         }
-        GreetedSocket socket = GreetedSocket.connect(host, deadline);
+        GreetedSocket socket = GreetedSocket.connect(server, deadline);
         boolean handedOver = false;
         try {
-            socket.configure(properties);
+            socket.configure(properties, address.isTlsOptional());
             Connection connection = logIn(host, properties, deadline);
             handedOver = true;
             return connection;
@@ -130,11 +141,11 @@ final class MysqlConnector implements ConnectionOpener {
     }
 
     /** Identifies each writable server by its own name, port, id and directory. */
-    static SeparateServers<String> servers(MysqlAddress address, Duration timeout) {
+    static SeparateServers<HostAddress> servers(MysqlAddress address, Duration timeout) {
         MysqlConnector connector = new MysqlConnector(address.withoutCreatingDatabase());
         MysqlStatement identity =
                 MysqlStatement.of("select concat_ws(' ', @@hostname, @@port, @@server_id, @@datadir)");
-        return new SeparateServers<>(address.hosts(), host -> {
+        return SeparateServers.atEachAddress(hostsOf(address), host -> {
             long deadline = System.nanoTime() + timeout.toNanos();
             try (Connection connection = connector.connect(host, deadline)) {
                 requireOnlyWriter(connection, deadline);

@@ -6,6 +6,7 @@ import io.locker.internal.PasswordSource;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.spi.BackendUri;
+import io.locker.spi.HostPort;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -39,6 +40,7 @@ record PostgresAddress(
     /** The driver's name for a server that accepts writes. */
     static final String PRIMARY = "primary";
 
+    private static final int DEFAULT_PORT = 5432;
     private static final String SCHEMA = "schema";
     private static final String LOOK_AGAIN = "lookAgain";
     private static final String LISTEN = "listen";
@@ -133,7 +135,7 @@ record PostgresAddress(
                 .map(host -> port == null ? host : host.replaceFirst(":[0-9]+$", "") + ":" + port)
                 .toList();
         for (String host : servers) {
-            if (!host.matches(HOST)) {
+            if (!host.matches(HOST) || HostPort.parse(host, DEFAULT_PORT).isEmpty()) {
                 throw new IllegalArgumentException(
                         "The servers must be a comma-separated list of host or host:port; only the user, password and"
                                 + " database may contain percent escapes. address=" + uri);
@@ -168,6 +170,17 @@ record PostgresAddress(
                     "The parameter " + name + " must be a number from 1 to " + most + ". " + name + "=" + text);
         }
         return Integer.parseInt(text);
+    }
+
+    /** Returns the host of each URL. */
+    List<HostPort> hosts() {
+        return urls.stream()
+                .map(url -> HostPort.parse(url.split("/", -1)[2], DEFAULT_PORT).orElseThrow())
+                .toList();
+    }
+
+    String urlOf(HostPort host) {
+        return urls.get(hosts().indexOf(host));
     }
 
     /** Returns the driver's settings, with the connect timeout for one host. */

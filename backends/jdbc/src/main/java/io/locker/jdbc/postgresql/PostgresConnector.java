@@ -1,5 +1,7 @@
 package io.locker.jdbc.postgresql;
 
+import io.locker.internal.AddressRotation;
+import io.locker.internal.HostAddress;
 import io.locker.internal.HostRotation;
 import io.locker.internal.HostRotation.Failure;
 import io.locker.internal.SeparateServers;
@@ -14,8 +16,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Objects;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import org.postgresql.Driver;
@@ -28,12 +31,24 @@ import org.postgresql.PGProperty;
 final class PostgresConnector implements ConnectionOpener {
     private final PostgresAddress address;
     private final Driver driver;
-    private final HostRotation<String> hosts;
+    private final AddressRotation hosts;
 
     PostgresConnector(PostgresAddress address, Driver driver) {
         this.address = address;
         this.driver = driver;
-        hosts = new HostRotation<>(address.urls(), System::nanoTime);
+        hosts = newRotation();
+    }
+
+    private AddressRotation newRotation() {
+        return choosesSockets()
+                ? new AddressRotation(address.hosts(), System::nanoTime)
+                : new AddressRotation(address.hosts(), System::nanoTime, host -> List.of(HostAddress.of(host)));
+    }
+
+    /** The user's own socket factory decides where it connects. */
+    private boolean choosesSockets() {
+        return !address.settings().containsKey(PGProperty.SOCKET_FACTORY.getName())
+                && PostgresSockets.areVisibleToDriver();
     }
 
     static ConnectionPool pool(PostgresAddress address) {
@@ -53,20 +68,12 @@ final class PostgresConnector implements ConnectionOpener {
 
     @Override
     public Opened open(long deadline) throws SQLException {
-        return connect(deadline, Map.of());
+        return connect(deadline, false);
     }
 
-    /** A driver from another class loader cannot find our socket factory, and uses its default instead. */
     @Override
     public Opened openListener(long deadline) throws SQLException {
-        try {
-            return connect(deadline, Map.of(PGProperty.SOCKET_FACTORY.getName(), NotificationSockets.factory()));
-        } catch (SQLException e) {
-            if (e.getCause() instanceof ReflectiveOperationException) {
-                return open(deadline);
-            }
-            throw e;
-        }
+        return connect(deadline, true);
     }
 
     @Override
@@ -74,34 +81,71 @@ final class PostgresConnector implements ConnectionOpener {
         hosts.reportSilent(host);
     }
 
-    private Opened connect(long deadline, Map<String, String> defaults) throws SQLException {
+    /** Unless the address asks for a kind of server, a standby is the last resort among the addresses of a name. */
+    private Opened connect(long deadline, boolean listens) throws SQLException {
+        String wanted = address.settings().get(PGProperty.TARGET_SERVER_TYPE.getName());
+        boolean prefersPrimary = wanted == null || wanted.equals("preferPrimary");
         // If the address lets a standby accept the connection, that host must not stay in front.
-        boolean onlyPrimary =
-                PostgresAddress.PRIMARY.equals(address.settings().get(PGProperty.TARGET_SERVER_TYPE.getName()));
-        HostRotation<String> order = onlyPrimary ? hosts : new HostRotation<>(address.urls(), System::nanoTime);
-        HostRotation.Round<String, SQLException> round = order.round(deadline);
-        while (round.next()) {
-            Properties properties = address.properties(Duration.ofMillis(Connections.millisUntil(round.deadline())));
-            defaults.forEach(properties::putIfAbsent);
-            try {
-                Connection connection = driver.connect(round.host(), properties);
-                if (connection == null) {
-                    throw new SQLException("The driver does not accept the URL.");
+        AddressRotation order = prefersPrimary || PostgresAddress.PRIMARY.equals(wanted) ? hosts : newRotation();
+        HostRotation.Round<HostAddress, SQLException> round = order.round(deadline);
+        Deque<Opened> standbys = new ArrayDeque<>();
+        try {
+            while (round.next()) {
+                try {
+                    Opened opened = new Opened(
+                            logIn(round.host(), round.deadline(), listens),
+                            round.host().toString());
+                    if (!prefersPrimary
+                            || round.host().ip() == null
+                            || isWritable(opened.connection(), round.deadline())) {
+                        round.succeeded();
+                        return opened;
+                    }
+                    standbys.add(opened);
+                } catch (SQLException e) {
+                    round.failed(e, PostgresErrors.isBroken(e) ? Failure.UNREACHABLE : Failure.REFUSED);
                 }
-                round.succeeded();
-                return new Opened(connection, round.host());
-            } catch (SQLException e) {
-                round.failed(e, PostgresErrors.isBroken(e) ? Failure.UNREACHABLE : Failure.REFUSED);
             }
+            if (standbys.isEmpty()) {
+                throw LoginHints.addTo(round.error(), address.password());
+            }
+            return standbys.remove();
+        } finally {
+            standbys.forEach(standby -> Connections.closeQuietly(standby.connection()));
         }
-        throw LoginHints.addTo(round.error(), address.password());
+    }
+
+    private Connection logIn(HostAddress host, long deadline, boolean listens) throws SQLException {
+        Properties properties = address.properties(Duration.ofMillis(Connections.millisUntil(deadline)));
+        if ((listens || host.ip() != null) && choosesSockets()) {
+            PostgresSockets.configure(properties, host.ip(), listens);
+        }
+        Connection connection = driver.connect(address.urlOf(host.name()), properties);
+        if (connection == null) {
+            throw new SQLException("The driver does not accept the URL.");
+        }
+        return connection;
+    }
+
+    /** Closes the connection if the query fails. */
+    private static boolean isWritable(Connection connection, long deadline) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            Connections.setDeadline(connection, deadline);
+            try (ResultSet row = statement.executeQuery("show transaction_read_only")) {
+                return row.next() && "off".equals(row.getString(1));
+            }
+        } catch (SQLException e) {
+            Connections.closeQuietly(connection);
+            throw e;
+        }
     }
 
     /** Identifies each primary by the time of its start, which a pooler in front of it does not change. */
-    static SeparateServers<String> servers(PostgresAddress address, Duration timeout) {
-        return new SeparateServers<>(address.urls(), url -> {
-            try (Connection connection = new Driver().connect(url, address.properties(timeout));
-                    Statement statement = Objects.requireNonNull(connection).createStatement();
+    static SeparateServers<HostAddress> servers(PostgresAddress address, Duration timeout) {
+        PostgresConnector connector = new PostgresConnector(address, new Driver());
+        return SeparateServers.atEachAddress(address.hosts(), host -> {
+            try (Connection connection = connector.logIn(host, System.nanoTime() + timeout.toNanos(), false);
+                    Statement statement = connection.createStatement();
                     ResultSet row = statement.executeQuery(
                             "select extract(epoch from pg_postmaster_start_time()) where not pg_is_in_recovery()")) {
                 return row.next() ? Optional.of(row.getString(1)) : Optional.empty();

@@ -13,6 +13,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
+import io.locker.testkit.outage.NamedHost;
 import io.locker.testkit.server.MariaDbLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
 import io.locker.testkit.server.TestServer;
@@ -184,5 +185,15 @@ final class MariaDbSetupsTest {
         assertThatThrownBy(() -> takeOnce(address))
                 .isInstanceOf(LockException.class)
                 .hasMessageContaining(why);
+    }
+
+    @Test
+    @Tag("slow")
+    void tlsVerifiesTheHostNameAtEachOfItsAddresses(@TempDir Path folder) throws Exception {
+        TestCertificate made = TestCertificate.make(folder, NamedHost.CERTIFIED);
+        try (TestServer server = TestServers.own(
+                new MariaDbLaunchConfig("--ssl-cert=" + made.certificate(), "--ssl-key=" + made.key()))) {
+            NamedHost.assertVerifiesName(folder, MysqlTestSchema.empty(server).address() + "?ca=" + made.certificate());
+        }
     }
 }

@@ -49,4 +49,10 @@ final class H2OutageContractTest extends OutageContract {
         proxy.cut();
         Await.letPass(Duration.ofSeconds(1));
     }
+
+    /** The database's own driver opens the connections. */
+    @Override
+    protected boolean acceptsAnyHostName() {
+        return false;
+    }
 }

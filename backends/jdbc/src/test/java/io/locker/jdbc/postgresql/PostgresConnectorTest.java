@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spi.BackendUri;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
+import io.locker.testkit.outage.NamedHost;
+import io.locker.testkit.server.PostgresLaunchConfig;
+import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -16,7 +21,9 @@ import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.Driver;
 
 /** An address with several hosts, of which the first does not answer. */
@@ -76,5 +83,22 @@ final class PostgresConnectorTest {
         connect(connector(port, down, true));
 
         assertThat(tried).containsExactly(port, down, port);
+    }
+
+    @Test
+    @Tag("ci")
+    void aClientPassesADeadAddressAndAStandbyOfOneName(@TempDir Path folder) throws Exception {
+        try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
+                TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary));
+                NamedHost host = new NamedHost(folder, standby.port(), primary.port());
+                TestProcess client = host.startClient(primary.url())) {
+            NamedHost.assertTakesLock(client);
+
+            host.second().leadTo(primary.port());
+            host.third().leadTo(standby.port());
+            host.third().cut();
+
+            NamedHost.assertTakesLock(client);
+        }
     }
 }

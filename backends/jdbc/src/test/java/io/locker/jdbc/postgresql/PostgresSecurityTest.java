@@ -12,6 +12,7 @@ import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
+import io.locker.testkit.outage.NamedHost;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.PostgresLaunchConfig;
 import io.locker.testkit.server.TestCertificate;
@@ -227,6 +228,14 @@ final class PostgresSecurityTest {
                     testSchema.address("sslmode=require").replace("postgres@", "postgres:" + SECRET + "@"),
                     BackendUnavailableException.class,
                     "Could not connect to the PostgreSQL server");
+        }
+
+        @Test
+        @Tag("slow")
+        void tlsVerifiesTheHostNameAtEachOfItsAddresses() throws Exception {
+            certify(NamedHost.CERTIFIED);
+
+            NamedHost.assertVerifiesName(folder, testSchema.address("ca=" + folder.resolve("server.crt")));
         }
 
         /** Gives the server a key and a certificate. */

@@ -1,8 +1,12 @@
 package io.locker.nis.rpc;
 
+import io.locker.internal.AddressRotation;
+import io.locker.internal.HostAddress;
+import io.locker.internal.HostRotation;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +19,10 @@ import java.util.regex.Pattern;
  * @param rpcbind the server, with the port of its rpcbind
  * @param domain the domain
  * @param fixedPorts the programs whose ports the address gives, so that rpcbind is not needed
+ * @param addresses the IP addresses of the server
  */
-public record NisAddress(HostPort rpcbind, String domain, Map<RpcProgram, HostPort> fixedPorts) {
+public record NisAddress(
+        HostPort rpcbind, String domain, Map<RpcProgram, HostPort> fixedPorts, AddressRotation addresses) {
     private static final Pattern FORM = Pattern.compile("//([^/,]+)/([^/]{1,256})");
     private static final int RPCBIND_PORT = 111;
 
@@ -41,14 +47,41 @@ public record NisAddress(HostPort rpcbind, String domain, Map<RpcProgram, HostPo
                                         "A port must be between 1 and 65535. " + parameter + "=" + port)));
             }
         }
-        return new NisAddress(rpcbind, BackendUri.decode(form.group(2)), Map.copyOf(fixed));
+        return new NisAddress(
+                rpcbind,
+                BackendUri.decode(form.group(2)),
+                Map.copyOf(fixed),
+                new AddressRotation(List.of(rpcbind), System::nanoTime));
     }
 
     /** Connects to a program. It asks rpcbind each time, because a program that restarts takes another port. */
     public RpcConnection connect(RpcProgram program, Deadline deadline) throws IOException {
+        long clockOffset = System.nanoTime() - deadline.time().nanos();
+        HostRotation.Round<HostAddress, IOException> round = addresses.round(deadline.atNanos() + clockOffset);
+        while (round.next()) {
+            InetAddress ip = round.host().ip();
+            try {
+                RpcConnection connection = ip == null
+                        ? connect(program, rpcbind.host(), deadline)
+                        : connect(
+                                program,
+                                ip.getHostAddress(),
+                                new Deadline(deadline.time(), round.deadline() - clockOffset));
+                round.succeeded();
+                return connection;
+            } catch (IOException e) {
+                round.failed(e, HostRotation.Failure.UNREACHABLE);
+            }
+        }
+        throw round.error();
+    }
+
+    private RpcConnection connect(RpcProgram program, String host, Deadline deadline) throws IOException {
         HostPort fixed = fixedPorts.get(program);
-        return RpcConnection.open(
-                program, fixed != null ? fixed : Rpcbind.locate(program, rpcbind, deadline), deadline);
+        HostPort server = fixed != null
+                ? new HostPort(host, fixed.port())
+                : Rpcbind.locate(program, new HostPort(host, rpcbind.port()), deadline);
+        return RpcConnection.open(program, server, deadline);
     }
 
     @Override

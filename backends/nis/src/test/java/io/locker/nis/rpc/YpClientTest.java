@@ -4,18 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.AddressRotation;
+import io.locker.internal.HostAddress;
 import io.locker.spi.BackendUri;
+import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.server.FaultProxy;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 final class YpClientTest {
 
@@ -44,5 +52,24 @@ final class YpClientTest {
 
     private static Deadline deadline(Duration timeout) {
         return Deadline.after(timeout, TimeSource.system());
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "The test needs several loopback addresses.")
+    void aClientPassesAnAddressThatRefusesConnections() throws IOException {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            HostPort name = new HostPort("localhost", server.getLocalPort());
+            HostAddress down = new HostAddress(name, new InetSocketAddress("127.0.0.2", 0).getAddress());
+            HostAddress up = new HostAddress(name, server.getInetAddress());
+            AddressRotation addresses = new AddressRotation(List.of(name), System::nanoTime, host -> List.of(down, up));
+            addresses.refresh(Duration.ZERO);
+            Await.until("the name is resolved", () -> addresses.known().order().contains(up));
+
+            new NisAddress(name, "domain", Map.of(YpConstants.YPSERV, name), addresses)
+                    .connect(YpConstants.YPSERV, Deadline.after(Await.SOON, TimeSource.system()))
+                    .close();
+
+            assertThat(addresses.known().order()).containsExactly(up, down);
+        }
     }
 }

@@ -7,9 +7,11 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
 import io.locker.api.DistributedLock;
+import io.locker.api.DurationText;
 import io.locker.api.Hold;
 import io.locker.api.Release;
 import io.locker.testkit.Await;
+import io.locker.testkit.TestProcess;
 import io.locker.testkit.server.FaultProxy;
 import io.locker.testkit.server.FaultProxy.Direction;
 import io.locker.testkit.server.ServerLaunchConfig;
@@ -218,6 +220,24 @@ public abstract class OutageContract {
         return false;
     }
 
+    /**
+     * Returns whether Locker connects to the host in {@link #proxied}, and the server accepts any name for it.
+     *
+     * @return by default true unless the client borrows its connections
+     */
+    protected boolean acceptsAnyHostName() {
+        return !borrowsConnections();
+    }
+
+    /**
+     * Returns whether a new client gets past a frozen address that follows one that refuses connections.
+     *
+     * @return true by default
+     */
+    protected boolean passesFrozenAddressOnOpen() {
+        return true;
+    }
+
     @BeforeAll
     final void startServer() {
         running = TestServers.own(server());
@@ -263,6 +283,45 @@ public abstract class OutageContract {
             clients.awaitLoss();
             proxy.thaw();
             clients.assertHandOver();
+        });
+    }
+
+    /** After a partition, TCP may not retransmit for a long time, so only new connections work at once. */
+    @Test
+    @Tag("slow")
+    final void clientsReturnAfterAPartitionWithoutTheirOldConnections() throws ExecutionException {
+        run(serverUse.readLock(), lease(), (server, proxy, clients) -> {
+            stall(proxy);
+            Await.letPass(lease().multipliedBy(2));
+            clients.awaitLoss();
+            proxy.dropSilently();
+            proxy.thaw();
+            long healedAt = System.nanoTime();
+            clients.assertHandOver();
+            System.out.println(
+                    "The clients returned after a partition. test=" + getClass().getSimpleName() + " took="
+                            + DurationText.of(Duration.ofNanos(System.nanoTime() - healedAt)));
+        });
+    }
+
+    @Test
+    @Tag("slow")
+    final void everyAddressOfAHostNameIsACandidate(@TempDir Path folder) throws Exception {
+        assumeTrue(acceptsAnyHostName(), "The test cannot give this server another name.");
+        runAlone((server, proxied) -> {
+            int port = proxied.proxy().port();
+            try (NamedHost host = new NamedHost(folder, port, port)) {
+                FaultProxy silent = passesFrozenAddressOnOpen() ? host.second() : host.third();
+                FaultProxy working = passesFrozenAddressOnOpen() ? host.third() : host.second();
+                silent.freeze();
+                try (TestProcess client = host.startClient(proxied.address())) {
+                    NamedHost.assertTakesLock(client);
+                    silent.cut();
+                    silent.thaw();
+                    working.freeze();
+                    NamedHost.assertTakesLock(client);
+                }
+            }
         });
     }
 

@@ -11,13 +11,14 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the sockets on which a client listens for notifications. */
-final class NotificationSocketsTest {
+final class PostgresSocketsTest {
     private ServerSocket server;
     private Socket client;
     private Socket other;
@@ -25,7 +26,9 @@ final class NotificationSocketsTest {
     @BeforeEach
     void connect() throws IOException {
         server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        client = new NotificationSockets.Factory().createSocket(server.getInetAddress(), server.getLocalPort());
+        Properties settings = new Properties();
+        PostgresSockets.configure(settings, null, true);
+        client = new PostgresSockets.Factory(settings).createSocket(server.getInetAddress(), server.getLocalPort());
         other = server.accept();
     }
 

@@ -9,35 +9,64 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.util.Properties;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.Driver;
+import org.postgresql.PGProperty;
 
 /**
- * The sockets on which a client listens for notifications.
+ * Sockets that connect to a chosen IP address, or on which a client listens for notifications. The driver still sees
+ * the host name, which it needs for TLS, Kerberos and {@code ~/.pgpass}.
  *
  * <p>After each notification, the driver checks for another one by reading with a timeout of one millisecond, the
- * shortest that a socket allows. It therefore reports each notification a millisecond late. These sockets skip that
- * wait.
+ * shortest that a socket allows. It therefore reports each notification a millisecond late. A listener's sockets skip
+ * that wait.
  */
-final class NotificationSockets {
+final class PostgresSockets {
     private static final int DO_NOT_WAIT = 1;
+    private static final String IP_ADDRESS = "lockerIpAddress";
+    private static final String LISTENS = "lockerListens";
 
-    private NotificationSockets() {}
+    private PostgresSockets() {}
 
-    /** Returns the class name by which the driver finds the factory. */
-    static String factory() {
-        return Factory.class.getName();
+    /** Returns false if the driver has a class loader that cannot find Locker, as in some application servers. */
+    static boolean areVisibleToDriver() {
+        try {
+            return Class.forName(Factory.class.getName(), false, Driver.class.getClassLoader()) == Factory.class;
+        } catch (ClassNotFoundException e) {
+            return false;
+        }
+    }
+
+    /** Makes the driver use these sockets. Without an IP address, it resolves the name itself. */
+    static void configure(Properties settings, @Nullable InetAddress ip, boolean listens) {
+        PGProperty.SOCKET_FACTORY.set(settings, Factory.class.getName());
+        settings.setProperty(LISTENS, Boolean.toString(listens));
+        if (ip != null) {
+            settings.setProperty(IP_ADDRESS, ip.getHostAddress());
+        }
     }
 
     /** Public, because the driver creates it. */
     public static final class Factory extends SocketFactory {
 
-        /** Creates the factory; called by the driver. */
-        public Factory() {}
+        private final @Nullable String ip;
+        private final boolean listens;
+
+        /**
+         * Creates the factory; called by the driver.
+         *
+         * @param settings the driver's settings
+         */
+        public Factory(Properties settings) {
+            ip = settings.getProperty(IP_ADDRESS);
+            listens = Boolean.parseBoolean(settings.getProperty(LISTENS));
+        }
 
         @Override
         public Socket createSocket() {
-            return new NotificationSocket();
+            return listens ? new NotificationSocket(ip) : new DirectedSocket(ip);
         }
 
         @Override
@@ -60,8 +89,8 @@ final class NotificationSockets {
             return connected(new InetSocketAddress(host, port), new InetSocketAddress(from, fromPort));
         }
 
-        private static Socket connected(SocketAddress to, @Nullable SocketAddress from) throws IOException {
-            Socket socket = new NotificationSocket();
+        private Socket connected(SocketAddress to, @Nullable SocketAddress from) throws IOException {
+            Socket socket = createSocket();
             boolean connected = false;
             try {
                 socket.bind(from);
@@ -76,9 +105,31 @@ final class NotificationSockets {
         }
     }
 
+    /** A socket that connects to the chosen IP address, unless the driver leaves the name to a SOCKS proxy. */
+    private static class DirectedSocket extends Socket {
+        private final @Nullable String ip;
+
+        DirectedSocket(@Nullable String ip) {
+            this.ip = ip;
+        }
+
+        @Override
+        public void connect(SocketAddress to, int timeout) throws IOException {
+            super.connect(
+                    ip != null && to instanceof InetSocketAddress named && !named.isUnresolved()
+                            ? new InetSocketAddress(ip, named.getPort())
+                            : to,
+                    timeout);
+        }
+    }
+
     /** A socket that treats the shortest read timeout as no wait at all. */
-    private static final class NotificationSocket extends Socket {
+    private static final class NotificationSocket extends DirectedSocket {
         private volatile int millis;
+
+        NotificationSocket(@Nullable String ip) {
+            super(ip);
+        }
 
         // A single thread both reads and sets the timeout.
         @Override
