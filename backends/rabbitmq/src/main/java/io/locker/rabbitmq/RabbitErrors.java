@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class RabbitErrors {
     /** The clients must stop first, because a new stream would grant the locks that they still hold. */
     static final String AFTER_RETENTION =
-            "remove any policy that limits its age or size, stop all clients, delete the stream, and restart the clients.";
+            "remove any policy that limits its age or size, stop all clients, delete the stream,"
+                    + " and restart the clients.";
 
     /** A limit of a user, a virtual host or a node has the code of a wrong virtual host; only the text differs. */
     private static final Pattern LIMIT_REACHED = Pattern.compile("connection limit \\(|number of channels opened");

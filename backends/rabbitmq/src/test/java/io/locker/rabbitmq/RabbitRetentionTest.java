@@ -95,7 +95,7 @@ final class RabbitRetentionTest {
     /** Another program's messages push the entries out, and cause no snapshot. */
     @Test
     @Tag("slow")
-    void aCutStreamGrantsNothingTwiceAndWorksAgainAfterTheAdvisedSteps() throws Exception {
+    void aCutStreamGrantsNothingTwiceAndRecoversAsAdvised() throws Exception {
         LockerOptions options =
                 LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Await.EVENTUALLY);
         open().close();
