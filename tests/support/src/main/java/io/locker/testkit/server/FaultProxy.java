@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -16,6 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
@@ -45,6 +47,7 @@ public final class FaultProxy implements AutoCloseable {
     private final AtomicLong bytes = new AtomicLong();
     private volatile boolean silent;
     private volatile boolean advertisesItself;
+    private volatile long oneWayNanos;
     private boolean frozen;
 
     /**
@@ -185,6 +188,7 @@ public final class FaultProxy implements AutoCloseable {
                     n >= 0;
                     n = from.getInputStream().read(buffer)) {
                 bytes.addAndGet(n);
+                LockSupport.parkNanos(oneWayNanos);
                 waitWhile(() -> frozen || stuck.contains(from) || blocked.contains(direction));
                 boolean reply = direction == Direction.REPLIES;
                 if (reply && advertisesItself) {
@@ -219,6 +223,15 @@ public final class FaultProxy implements AutoCloseable {
         } finally {
             guard.unlock();
         }
+    }
+
+    /**
+     * Delays all data, as distance does. Data that arrives during a delay can take twice as long.
+     *
+     * @param roundTrip the delay of both directions together
+     */
+    public void delay(Duration roundTrip) {
+        oneWayNanos = roundTrip.toNanos() / 2;
     }
 
     /** Silently holds back all data on current and new connections. */

@@ -1,0 +1,15 @@
+package io.locker.etcd;
+
+import io.locker.testkit.progress.NetworkProgressContract;
+import io.locker.testkit.server.EtcdLaunchConfig;
+import io.locker.testkit.server.ServerLaunchConfig;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+
+@Tag("slow")
+final class EtcdProgressTest extends NetworkProgressContract {
+    @Override
+    protected ServerLaunchConfig server() {
+        return new EtcdLaunchConfig(List.of(), 0, List.of());
+    }
+}

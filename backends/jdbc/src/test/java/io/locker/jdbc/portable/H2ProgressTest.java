@@ -1,0 +1,14 @@
+package io.locker.jdbc.portable;
+
+import io.locker.testkit.progress.NetworkProgressContract;
+import io.locker.testkit.server.H2LaunchConfig;
+import io.locker.testkit.server.ServerLaunchConfig;
+import org.junit.jupiter.api.Tag;
+
+@Tag("slow")
+final class H2ProgressTest extends NetworkProgressContract {
+    @Override
+    protected ServerLaunchConfig server() {
+        return new H2LaunchConfig();
+    }
+}
