@@ -3,8 +3,8 @@ package io.locker.client;
 import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
 import io.locker.driver.SessionPool;
+import io.locker.internal.Uninterruptibly;
 import io.locker.spi.TimeSource;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Suspends a client on request, by running its idle checks in quick succession. A session or a store counts as idle
@@ -26,7 +26,7 @@ final class ClientSuspension {
             if (router.suspendIfIdle(() -> !sessions.sessions().stream().allMatch(SessionDriver::isOver))) {
                 return true;
             }
-            boolean unused = time.await(time.nanos() + CHECK_INTERVAL, new CompletableFuture<>());
+            Uninterruptibly.pause(time, CHECK_INTERVAL);
         }
         return false;
     }

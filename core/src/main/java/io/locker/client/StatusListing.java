@@ -2,11 +2,11 @@ package io.locker.client;
 
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
+import io.locker.internal.Futures;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -27,19 +27,11 @@ final class StatusListing {
             List<LockName> page = names;
             reads.add(CompletableFuture.supplyAsync(() -> client.statusOf(page), threads));
             if (reads.size() == THREADS) {
-                await(reads.remove()).forEach(action);
+                Futures.join(reads.remove()).forEach(action);
             }
             names = client.names(prefix, page.get(PAGE - 1).value(), PAGE);
         }
         reads.add(CompletableFuture.completedFuture(client.statusOf(names)));
-        reads.forEach(read -> await(read).forEach(action));
-    }
-
-    private static List<LockStatus> await(CompletableFuture<List<LockStatus>> read) {
-        try {
-            return read.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        reads.forEach(read -> Futures.join(read).forEach(action));
     }
 }

@@ -2,7 +2,6 @@ package io.locker.internal;
 
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,15 +20,7 @@ final class InterruptShield {
         if (!isVirtual()) {
             return call.get();
         }
-        try {
-            return CompletableFuture.supplyAsync(call, task -> DaemonThreads.start(threadName, task))
-                    .join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof RuntimeException failure ? failure : e;
-        }
+        return Futures.join(CompletableFuture.supplyAsync(call, task -> DaemonThreads.start(threadName, task)));
     }
 
     private static boolean isVirtual() {

@@ -1,6 +1,7 @@
 package io.locker.internal;
 
 import io.locker.spi.TimeSource;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +20,16 @@ public final class Uninterruptibly {
     public interface TimedWait<T extends @Nullable Object> {
         /** Waits for at most the given number of nanoseconds, which may be zero. */
         T await(long nanos) throws InterruptedException;
+    }
+
+    /** Pauses the calling thread until the given time of a clock. */
+    public static void pauseUntil(TimeSource time, long atNanos) {
+        boolean unused = time.await(atNanos, new CompletableFuture<>());
+    }
+
+    /** Pauses the calling thread for the given number of nanoseconds of a clock. */
+    public static void pause(TimeSource time, long nanos) {
+        pauseUntil(time, time.nanos() + nanos);
     }
 
     /** Waits until a deadline of {@link System#nanoTime()}, and returns the result of the wait. */

@@ -2,10 +2,10 @@ package io.locker.versioned;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.Backoff;
+import io.locker.internal.Uninterruptibly;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /** The time that all requests of one call share, and the back-off between its attempts. Not thread-safe. */
@@ -86,7 +86,7 @@ final class Deadline {
                     null);
         }
         if (pause > 0 && time.followsRealTime()) {
-            time.await(now + pause, new CompletableFuture<>());
+            Uninterruptibly.pauseUntil(time, now + pause);
         }
         attemptStart = time.nanos();
     }

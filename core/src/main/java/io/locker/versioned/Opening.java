@@ -3,12 +3,12 @@ package io.locker.versioned;
 import io.locker.api.LockException;
 import io.locker.internal.Backoff;
 import io.locker.internal.RetryPolicy;
+import io.locker.internal.Uninterruptibly;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -41,7 +41,7 @@ final class Opening {
                     throw e;
                 }
                 if (time.followsRealTime()) {
-                    time.await(time.nanos() + pause, new CompletableFuture<>());
+                    Uninterruptibly.pause(time, pause);
                 }
             }
         }

@@ -4,6 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.DaemonThreads;
+import io.locker.internal.Futures;
 import io.locker.internal.LoginBackoff;
 import io.locker.internal.RetryPolicy;
 import io.locker.spi.BackendProvider.OpenRequest;
@@ -123,7 +124,7 @@ public final class StoreRunner implements AutoCloseable {
                 throw abandon(attempt);
             }
             try {
-                T result = resultOf(response);
+                T result = Futures.join(response);
                 lane.succeeded();
                 return result;
             } catch (LockException e) {
@@ -204,17 +205,6 @@ public final class StoreRunner implements AutoCloseable {
         return new BackendUnavailableException(sentence + " address=" + settings.uri(), null);
     }
 
-    private static <T> T resultOf(CompletableFuture<T> done) {
-        try {
-            return done.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof RuntimeException failure ? failure : e;
-        }
-    }
-
     private CompletableFuture<?> runAside(Runnable action, Duration wait) {
         CompletableFuture<?> done =
                 CompletableFuture.runAsync(action, task -> DaemonThreads.start(threadName + "-close", task));
@@ -228,7 +218,7 @@ public final class StoreRunner implements AutoCloseable {
         CompletableFuture<?> done =
                 runAside(action, silent && timeout.compareTo(SILENT_CLOSE_WAIT) > 0 ? SILENT_CLOSE_WAIT : timeout);
         if (done.isDone()) {
-            Object unused = resultOf(done);
+            Object unused = Futures.join(done);
         }
     }
 

@@ -11,11 +11,11 @@ import io.locker.api.LockTimeoutException;
 import io.locker.api.LostMonitorException;
 import io.locker.api.ReentrantDistributedLock;
 import io.locker.api.Release;
+import io.locker.internal.Futures;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -163,9 +163,7 @@ public final class JucLock implements ReentrantDistributedLock {
                                     + lock.name().value(),
                             e);
                 }
-                enter(lock.acquireAsync(options).join());
-            } catch (CompletionException failure) {
-                throw failure.getCause() instanceof RuntimeException known ? known : failure;
+                enter(Futures.join(lock.acquireAsync(options)));
             } finally {
                 Thread.currentThread().interrupt();
             }

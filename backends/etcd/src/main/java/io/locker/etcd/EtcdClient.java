@@ -19,6 +19,7 @@ import io.locker.internal.HostAddress;
 import io.locker.internal.HostRotation;
 import io.locker.internal.LoginBackoff;
 import io.locker.internal.RevisionCatchUp;
+import io.locker.internal.Uninterruptibly;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
@@ -277,7 +278,7 @@ final class EtcdClient implements AutoCloseable {
 
     private void pause(long deadline) {
         long now = time.nanos();
-        boolean unused = time.await(now + Math.min(PAUSE, deadline - now), new CompletableFuture<>());
+        Uninterruptibly.pauseUntil(time, now + Math.min(PAUSE, deadline - now));
     }
 
     /** Without a token, etcd may use the name in the client's certificate as the user, and deny access. */

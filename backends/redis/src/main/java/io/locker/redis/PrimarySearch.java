@@ -2,6 +2,7 @@ package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.DaemonThreads;
+import io.locker.internal.Futures;
 import io.locker.internal.HostRotation.Failure;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -149,7 +149,7 @@ final class PrimarySearch {
             }
             Candidate candidate = entry.getKey();
             pending.remove(candidate);
-            Answer answer = answerOf(entry.getValue());
+            Answer answer = Futures.join(entry.getValue());
             if (isOverruled(candidate)) {
                 discard(answer);
             } else if (answer instanceof Found found) {
@@ -163,21 +163,6 @@ final class PrimarySearch {
             }
         }
         return null;
-    }
-
-    /** An exception of a visit is no outage, so the caller gets it unchanged. */
-    private static Answer answerOf(CompletableFuture<Answer> done) {
-        try {
-            return done.join();
-        } catch (CompletionException e) {
-            if (e.getCause() instanceof RuntimeException unexpected) {
-                throw unexpected;
-            }
-            if (e.getCause() instanceof Error unexpected) {
-                throw unexpected;
-            }
-            throw e;
-        }
     }
 
     private static void discard(Answer answer) {

@@ -6,6 +6,7 @@ import io.locker.api.Release;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
+import io.locker.internal.Futures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -134,7 +135,8 @@ final class ActDirector implements AutoCloseable {
         } catch (TimeoutException e) {
             throw tooLate();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException told ? told : new IllegalStateException(e.getCause());
+            Futures.rethrowIfUnchecked(e.getCause());
+            throw new IllegalStateException(e.getCause());
         }
     }
 

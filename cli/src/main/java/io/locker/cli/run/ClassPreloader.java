@@ -5,12 +5,12 @@ import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.internal.DaemonThreads;
+import io.locker.internal.Futures;
 import io.locker.spi.TimeSource;
 import java.text.DateFormatSymbols;
 import java.time.Duration;
 import java.util.Calendar;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.logging.Logger;
 
@@ -48,11 +48,7 @@ final class ClassPreloader<T> {
 
     /** Waits for what was to be prepared, and throws what that threw. */
     T prepared() {
-        try {
-            return prepared.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException known ? known : e;
-        }
+        return Futures.join(prepared);
     }
 
     /** Most drivers keep a log and know dates, whatever they are asked; Java takes long to get ready for these. */

@@ -3,6 +3,7 @@ package io.locker.quarkus;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
+import io.locker.internal.Uninterruptibly;
 import io.locker.spi.TimeSource;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -17,7 +18,6 @@ import jakarta.inject.Singleton;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -93,7 +93,7 @@ final class LockerFactory {
                         || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                boolean unused = time.await(time.nanos() + RETRY_PAUSE.toNanos(), new CompletableFuture<>());
+                Uninterruptibly.pause(time, RETRY_PAUSE.toNanos());
             }
         }
     }

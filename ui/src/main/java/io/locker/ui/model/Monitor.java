@@ -4,6 +4,7 @@ import io.locker.api.FencingToken;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.internal.DaemonThreads;
+import io.locker.internal.Uninterruptibly;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -88,7 +89,7 @@ public final class Monitor implements AutoCloseable {
         long observedBy = time.nanos();
         Overview all = new Overview(snapshot, null);
         while (time.nanos() - observedBy < MAX_CONFIRMATION.toNanos() && all.hasUnconfirmedAlarm(observedBy)) {
-            boolean unused = time.await(time.nanos() + INTERVAL.toNanos(), new CompletableFuture<>());
+            Uninterruptibly.pause(time, INTERVAL.toNanos());
             all = new Overview(successful(reader.round(Set.of(), 1)), null);
         }
         return new View(source, all, null, time.nanos(), List.of());

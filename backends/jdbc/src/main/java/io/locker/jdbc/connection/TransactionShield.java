@@ -1,6 +1,7 @@
 package io.locker.jdbc.connection;
 
 import io.locker.internal.DaemonThreads;
+import io.locker.internal.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -51,9 +52,7 @@ public final class TransactionShield {
             return CompletableFuture.supplyAsync(() -> runWith(loader, work), THREADS)
                     .join();
         } catch (CompletionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
+            Futures.rethrowIfUnchecked(e.getCause());
             throw e.getCause() instanceof Exception failure ? (X) failure : (X) e;
         }
     }

@@ -6,6 +6,7 @@ import io.locker.api.NotPermittedException;
 import io.locker.internal.NotSetUp;
 import io.locker.internal.ResourceText;
 import io.locker.internal.SqlProduct;
+import io.locker.internal.Uninterruptibly;
 import io.locker.internal.UpgradableSchema;
 import io.locker.jdbc.choice.FirstTable;
 import io.locker.jdbc.choice.StoreKind;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -310,7 +310,7 @@ final class MysqlSchema implements SchemaRepair.Schema, UpgradableSchema {
         String before = tableFingerprint();
         long pause = Math.min(settlingPeriod.toNanos(), sender.requestTimeout().toNanos() / 2);
         TimeSource time = TimeSource.system();
-        boolean unused = time.await(time.nanos() + pause, new CompletableFuture<>());
+        Uninterruptibly.pause(time, pause);
         return !before.equals(tableFingerprint());
     }
 

@@ -1,11 +1,11 @@
 package io.locker.nis.rpc;
 
+import io.locker.internal.Uninterruptibly;
 import io.locker.spi.TimeSource;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 
 /** The time by which a call must end, on a monotonic clock. */
 public record Deadline(TimeSource time, long atNanos) {
@@ -21,7 +21,7 @@ public record Deadline(TimeSource time, long atNanos) {
         if (until - atNanos >= 0) {
             return false;
         }
-        time.await(until, new CompletableFuture<>());
+        Uninterruptibly.pauseUntil(time, until);
         return true;
     }
 

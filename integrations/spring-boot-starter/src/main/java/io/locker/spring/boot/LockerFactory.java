@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.BackendProviderLookup;
+import io.locker.internal.Uninterruptibly;
 import io.locker.jdbc.mysql.MysqlBackendProvider;
 import io.locker.jdbc.portable.JdbcBackendProvider;
 import io.locker.jdbc.postgresql.PostgresBackendProvider;
@@ -20,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -140,7 +140,7 @@ record LockerFactory(
                         || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
-                boolean unused = time.await(time.nanos() + PAUSE.toNanos(), new CompletableFuture<>());
+                Uninterruptibly.pause(time, PAUSE.toNanos());
             }
         }
     }
