@@ -17,10 +17,11 @@ final class MongoProcessesTest extends ContendingProcessesContract {
         return place.address();
     }
 
+    /** The floor, and the document that reads of absent keys mark, stay for good. */
     @Override
     protected List<String> leftovers() {
         return place.collection()
-                .find(Filters.regex("_id", "^[^f]"))
+                .find(Filters.nin("_id", "f", "~"))
                 .map(document -> document.getString("_id"))
                 .into(new ArrayList<>());
     }
