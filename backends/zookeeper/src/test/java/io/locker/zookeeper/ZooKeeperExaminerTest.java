@@ -1,5 +1,7 @@
 package io.locker.zookeeper;
 
+import static org.apache.zookeeper.CreateMode.PERSISTENT;
+import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spi.Check;
@@ -13,8 +15,9 @@ import io.locker.testkit.server.TestCluster;
 import io.locker.testkit.server.TestServer;
 import io.locker.testkit.server.TestServers;
 import java.time.Duration;
+import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.StatsTrack;
-import org.apache.zookeeper.cli.SetQuotaCommand;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -61,17 +64,29 @@ final class ZooKeeperExaminerTest extends HealthContract {
             store.open().close();
             StatsTrack quota = new StatsTrack();
             quota.setCountHardLimit(1_000);
-            SetQuotaCommand.createQuota(store.client(), store.path(), quota);
+            createQuota(store.client(), store.path(), quota);
             assertThat(examine(store.address()).findings()).isEmpty();
 
             quota.setCountHardLimit(5);
-            SetQuotaCommand.createQuota(store.client(), store.path(), quota);
+            store.client().setData(Quotas.limitPath(store.path()), quota.getStatsBytes(), -1);
 
             assertThat(examine(store.address()).findings())
                     .singleElement()
                     .asString()
                     .matches("CAPACITY PROGRESS .*countHardLimit.* limit=5");
         }
+    }
+
+    /** ZooKeeper's own command for this needs Commons CLI. */
+    private static void createQuota(ZooKeeper client, String path, StatsTrack quota) throws Exception {
+        String limits = Quotas.limitPath(path);
+        for (int end = limits.indexOf('/', 1); end > 0; end = limits.indexOf('/', end + 1)) {
+            if (client.exists(limits.substring(0, end), false) == null) {
+                client.create(limits.substring(0, end), new byte[0], OPEN_ACL_UNSAFE, PERSISTENT);
+            }
+        }
+        client.create(limits, quota.getStatsBytes(), OPEN_ACL_UNSAFE, PERSISTENT);
+        client.create(Quotas.statPath(path), new StatsTrack().getStatsBytes(), OPEN_ACL_UNSAFE, PERSISTENT);
     }
 
     @Test
