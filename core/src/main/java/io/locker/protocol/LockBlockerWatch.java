@@ -104,14 +104,18 @@ final class LockBlockerWatch {
      *
      * @param quietFor how long the holders have not changed
      * @param quietInterval the interval to which the first waiter may slow down
+     * @param latency how long the last request took
      */
-    long nextPollDelay(DecodedRecord decoded, boolean auditing, long quietFor, long quietInterval) {
+    long nextPollDelay(DecodedRecord decoded, boolean auditing, long quietFor, long quietInterval, long latency) {
         long wait = auditing ? pace.waiting() : pace.holding();
         for (ProcessWideClaim claim : claims.present()) {
             if (claim.waits()) {
                 long usual = pace.waiting() * Math.min(8, 1 + Math.max(0, claim.position) / 4);
                 long slowest = claim.position > 0 ? 4 * quietInterval : quietInterval;
-                wait = Math.min(wait, Math.max(usual, Math.min(quietFor / QUIET_DIVISOR, slowest)));
+                // The polls of a long queue can overload a store. Only a waiter that gets wake-ups can afford to rest.
+                long rest = pace.moving() == 0 ? Math.min(claim.position * latency, 4 * slowest) : 0;
+                long quiet = Math.min(quietFor / QUIET_DIVISOR, slowest);
+                wait = Math.min(wait, Math.max(usual, Math.max(quiet, rest)));
             } else if (!claim.localQueue.isEmpty()) {
                 wait = Math.min(wait, Math.max(pace.waiting(), Math.min(quietFor / QUIET_DIVISOR, quietInterval)));
             }

@@ -396,7 +396,8 @@ public final class StoreLockClient {
         cleanupAt = hadDelayed ? cleanupAt : now + CLEANUP_DELAY;
         claims.letHurriedGo(null);
         long quietInterval = settings.profile().quietPollInterval().toNanos();
-        long usual = claims.blockerWatch.nextPollDelay(decoded, now - auditUntil < 0, now - quietSince, quietInterval);
+        long usual = claims.blockerWatch.nextPollDelay(
+                decoded, now - auditUntil < 0, now - quietSince, quietInterval, now - lastRequestAt);
         motion.observe(decoded, claims.blockerWatch.firstPosition(), now);
         nextPollAt = now + motion.pollDelay(usual, now);
     }

@@ -115,8 +115,8 @@ final class Contention {
             deadline.backOff(new Backoff(latency.attempt() / 16, MAX_PAUSE).delay(lost - KNOCK_AFTER_LOSSES));
         } else if (lost >= KNOCK_AFTER_LOSSES && time.nanos() - losingSince >= KNOCK_AFTER) {
             deadline.backOff(0);
-            if (!knock.place(deadline)) {
-                boolean unused = listen(deadline);
+            if (!knock.place(deadline) && !listen(deadline) && latency.spareTime(deadline) <= 0) {
+                deadline.backOff(latency.rest());
             }
         } else {
             pause(purpose, lost, deadline);

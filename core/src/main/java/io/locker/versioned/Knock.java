@@ -2,8 +2,8 @@ package io.locker.versioned;
 
 import io.locker.api.LockException;
 import io.locker.internal.Backoff;
+import io.locker.internal.Uninterruptibly;
 import io.locker.spi.VersionedStore.Item;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -73,11 +73,12 @@ final class Knock {
                 boolean unused = client.delete(Keys.ofKnock(lockKey), current.version, deadline);
                 break;
             }
-            long pause = POLLS.delay(polls);
-            if (client.latency().spareTime(deadline) < pause) {
+            long spare = client.latency().spareTime(deadline);
+            if (spare < POLLS.delay(polls)) {
                 break;
             }
-            client.time().await(now + pause, new CompletableFuture<>());
+            long rest = Math.min(client.latency().rest(), Math.min(spare, current.endsAt - now));
+            Uninterruptibly.pause(client.time(), Math.max(POLLS.delay(polls), rest));
             current = read(deadline);
         }
         return first != null;

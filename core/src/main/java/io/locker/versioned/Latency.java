@@ -29,6 +29,14 @@ final class Latency {
         return Math.max(1_000_000, read + write);
     }
 
+    /**
+     * Returns the nanoseconds between two requests of a client that is giving way. A fixed pause would not relieve a
+     * store that such clients have made slow.
+     */
+    long rest() {
+        return 4 * attempt();
+    }
+
     /** Returns how many nanoseconds a call can spend on other clients, and still keep half of its timeout. */
     long spareTime(Deadline deadline) {
         return deadline.remaining().toNanos() - timeout / 2 - 2 * attempt();

@@ -91,6 +91,28 @@ enum ProgressCheck {
             }
         }
     },
+    /** A hundred clients want the lock at once, and their requests make the store slow. Needs a feed. */
+    BURST_ON_A_BUSY_STORE_IS_CHEAP {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            try (ProgressWorld world = worlds.get()) {
+                world.limitRequestsPerSecond(300);
+                world.threads.execute(() -> world.open(0, Duration.ofHours(1)).use(EXCLUSIVE, PATIENT, 5_000));
+                world.run(100);
+                for (int i = 0; i < 100; i++) {
+                    world.threads.execute(() -> {
+                        ProgressClient client = world.open(1, Duration.ofHours(1));
+                        while (!client.use(EXCLUSIVE, 10 * PATIENT, WORK)) {
+                            world.pause(200);
+                        }
+                    });
+                }
+                Tally tally = world.run(PATIENT);
+                assertThat(tally.holds()).as("holds").isEqualTo(100);
+                return atMost(50, tally.requestsPerHold(), "requests for a hold");
+            }
+        }
+    },
     HAND_OVER_IS_QUICK {
         @Override
         double run(Supplier<ProgressWorld> worlds) {

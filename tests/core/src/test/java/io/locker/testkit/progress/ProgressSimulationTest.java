@@ -21,7 +21,7 @@ final class ProgressSimulationTest {
     private static final long SEEDS = Long.getLong("locker.sim.seeds", Repetitions.of(1, 1, 10));
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "BURST_ON_A_BUSY_STORE_IS_CHEAP")
     void workGoesOnInAVersionedStore(ProgressCheck check) {
         runSeeds(check, Store.POLLED);
     }
@@ -37,6 +37,11 @@ final class ProgressSimulationTest {
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = ".*_(CHEAP|QUICK)")
     void workGoesOnInAStoreWithAnInbox(ProgressCheck check) {
         runSeeds(check, Store.INBOX);
+    }
+
+    @Test
+    void aBurstOfClientsDoesNotOverloadAStoreWithAFeed() {
+        runSeeds(ProgressCheck.BURST_ON_A_BUSY_STORE_IS_CHEAP, Store.FEED);
     }
 
     private static void runSeeds(ProgressCheck check, Store store) {

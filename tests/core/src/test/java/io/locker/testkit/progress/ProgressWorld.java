@@ -74,6 +74,8 @@ final class ProgressWorld implements AutoCloseable {
     private long freeSince;
     private boolean isDown;
     private boolean killsKnockers;
+    private long serviceNanos;
+    private long busyUntil;
     private long holds;
     private long requests;
     private long unusedNanos;
@@ -143,6 +145,18 @@ final class ProgressWorld implements AutoCloseable {
         return key.startsWith("sknock");
     }
 
+    /** Lets the store serve one request after the other, at the given rate. */
+    void limitRequestsPerSecond(int rate) {
+        serviceNanos = 1_000 * MILLI / rate;
+    }
+
+    private void awaitService() {
+        if (serviceNanos > 0) {
+            busyUntil = Math.max(busyUntil, timeline.now()) + serviceNanos;
+            threads.sleep(busyUntil - timeline.now());
+        }
+    }
+
     void setDown(boolean down) {
         isDown = down;
     }
@@ -193,6 +207,7 @@ final class ProgressWorld implements AutoCloseable {
             if (isDown) {
                 throw new BackendUnavailableException("The store is down.", null);
             }
+            awaitService();
             T response = request.get();
             threads.sleep(oneWay());
             return response;
