@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * Resolves names for a driver that opens its own connections, and would always begin with a name's first address. An
@@ -23,8 +22,12 @@ public final class RotatingResolver {
 
     /** Returns the addresses of a name in the order in which to try them. */
     public List<InetAddress> resolve(String name) throws UnknownHostException {
-        List<InetAddress> found =
-                Stream.of(InetAddress.getAllByName(name)).distinct().toList();
+        return order(name, List.of(InetAddress.getAllByName(name)));
+    }
+
+    /** Sorts the addresses that another resolver has found for a name. There must be at least one. */
+    public List<InetAddress> order(String name, List<InetAddress> addresses) {
+        List<InetAddress> found = addresses.stream().distinct().toList();
         HostRotation<InetAddress> rotation =
                 rotations.computeIfAbsent(name, absent -> new HostRotation<>(found, System::nanoTime));
         rotation.replace(any -> true, found);

@@ -3,11 +3,17 @@ package io.locker.mongodb;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.event.ServerHeartbeatFailedEvent;
 import com.mongodb.event.ServerMonitorListener;
+import com.mongodb.spi.dns.InetAddressResolver;
+import com.mongodb.spi.dns.InetAddressResolverProvider;
 import io.locker.internal.AddressRotation;
 import io.locker.internal.RotatingResolver;
 import io.locker.spi.HostPort;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -15,6 +21,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class MongoAddressRotation implements ServerMonitorListener {
     private final RotatingResolver resolver = new RotatingResolver();
+
+    /** The driver would ignore the application's resolver, because the settings name this one. */
+    private final Optional<InetAddressResolver> provided =
+            ServiceLoader.load(InetAddressResolverProvider.class).findFirst().map(InetAddressResolverProvider::create);
 
     /** Returns the settings with a rotation, and with a connect timeout that the addresses of a name share. */
     static MongoClientSettings.Builder addTo(MongoClientSettings settings, Duration timeout) {
@@ -28,9 +38,13 @@ final class MongoAddressRotation implements ServerMonitorListener {
                 1, settings.getSocketSettings().getConnectTimeout(TimeUnit.MILLISECONDS) / Math.min(3, perSeed));
         MongoAddressRotation rotation = new MongoAddressRotation();
         return MongoClientSettings.builder(settings)
-                .inetAddressResolver(rotation.resolver::resolve)
+                .inetAddressResolver(rotation::resolve)
                 .applyToSocketSettings(socket -> socket.connectTimeout(millis, TimeUnit.MILLISECONDS))
                 .applyToServerSettings(server -> server.addServerMonitorListener(rotation));
+    }
+
+    private List<InetAddress> resolve(String name) throws UnknownHostException {
+        return provided.isPresent() ? resolver.order(name, provided.get().lookupByName(name)) : resolver.resolve(name);
     }
 
     @Override
