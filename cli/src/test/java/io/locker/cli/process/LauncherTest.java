@@ -221,7 +221,13 @@ final class LauncherTest extends CommandTest {
         @Test
         void refusesBytesThatAreNotText() {
             TestProcess run = start(
-                    List.of("sh", "-c", launcher() + " run a -- echo \"$(printf '\\377')\""), Map.of(), Redirect.PIPE);
+                    List.of(
+                            "sh",
+                            "-c",
+                            "\"$0\" run a -- echo \"$(printf '\\377')\"",
+                            launcher().toString()),
+                    Map.of(),
+                    Redirect.PIPE);
             assertThat(run.exitCode()).isEqualTo(64);
             assertThat(run.err()).startsWith("locker: An argument is not valid in the locale's encoding.");
         }
@@ -286,7 +292,7 @@ final class LauncherTest extends CommandTest {
 
         private String copying() {
             Path from = Installation.shared().directory();
-            return "echo noise; cp " + from + "/locker-cli.jar cli/target/ && ln -sf " + from + "/lib cli/target/";
+            return "echo noise; cp '" + from + "/locker-cli.jar' cli/target/ && ln -sf '" + from + "/lib' cli/target/";
         }
 
         private List<String> builds() throws IOException {
