@@ -34,7 +34,7 @@ public final class LoopbackDns implements DnsClientProvider {
         };
     }
 
-    /** Resolves the hosts in {@code .test} to the loopback address. */
+    /** Resolves the hosts in {@code .locks.test} to the loopback address. */
     public static final class Addresses implements InetAddressResolverProvider {
 
         /** Creates the provider; called by the service loader. */
@@ -42,7 +42,7 @@ public final class LoopbackDns implements DnsClientProvider {
 
         @Override
         public InetAddressResolver create() {
-            return host -> host.endsWith(".test")
+            return host -> host.endsWith(".locks.test")
                     ? List.of(InetAddress.getByAddress(host, new byte[] {127, 0, 0, 1}))
                     : List.of(InetAddress.getAllByName(host));
         }
