@@ -9,6 +9,7 @@ import io.locker.benchmarks.lab.Trial;
 import io.locker.benchmarks.merged.MergeTrial;
 import io.locker.benchmarks.peers.KeptLockTrial;
 import io.locker.benchmarks.peers.LibrariesTrial;
+import io.locker.benchmarks.peers.ManyCallersTrial;
 import io.locker.benchmarks.server.ServerComparisonTrial;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ public final class Benchmarks {
         kinds.put("handover", new Kind("file: one lock, several processes and threads", FileContentionTrial::new));
         kinds.put("crash", new Kind("file: time from killing a holder to the next grant", FileKilledHolderTrial::new));
         kinds.put("peers", new Kind("new names and contention, compared with other libraries", LibrariesTrial::new));
+        kinds.put("callers", new Kind("few and many virtual threads in one client", ManyCallersTrial::new));
         kinds.put("kept", new Kind("kept locks per backend, compared with other libraries", KeptLockTrial::new));
         kinds.put("queue", new Kind("redis: and postgresql: network traffic of a long queue", QueueTrafficTrial::new));
         kinds.put("merge", new Kind("many callers on one row: locking compared with merging", MergeTrial::new));

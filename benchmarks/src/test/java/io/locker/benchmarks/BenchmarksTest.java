@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +32,13 @@ class BenchmarksTest {
     void handOversAreMeasured() throws Exception {
         assertThat(BenchmarkOutput.of(temp, "handover", "--shapes=2x1", "--rounds=1", "--warmup=1", "--seconds=1"))
                 .contains("\"file 2 × 1 round 1\":{");
+    }
+
+    @Test
+    @EnabledForJreRange(min = JRE.JAVA_21)
+    void manyCallersAreMeasured() throws Exception {
+        assertThat(BenchmarkOutput.of(temp, "callers", "--peers=redis", "--few=2", "--many=20", "--rounds=1"))
+                .contains("[\"`redis:`\",\"2\",", "[\"`redis:`\",\"20\",");
     }
 
     @Test

@@ -55,7 +55,7 @@ final class EverydayTables {
             }
             rows.add(row);
         }
-        return table(List.of("Once warm", "Locker is faster than", "Locker is slower than", "No winner against"), rows);
+        return table(List.of("Workload", "Locker is faster than", "Locker is slower than", "No winner against"), rows);
     }
 
     private static String peerOf(Comparison comparison) {

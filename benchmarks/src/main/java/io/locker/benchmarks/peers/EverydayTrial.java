@@ -37,7 +37,7 @@ final class EverydayTrial implements Trial {
         this.settings = settings;
         directory = settings.directory();
         baseline = settings.optional("baseline").map(Baseline::parse);
-        page = settings.optional("page").map(Path::of).map(PerformancePage::open);
+        page = settings.optional("page").map(file -> PerformancePage.open(Path.of(file), schedule.delay()));
         for (Competitor competitor : competitors) {
             entrants.add(Entrant.of(competitor));
             if (baseline.isPresent()
@@ -88,9 +88,12 @@ final class EverydayTrial implements Trial {
     }
 
     private String conditions() throws IOException {
-        String delay = schedule.delay().isZero()
-                ? ""
-                : " The proxy adds " + Report.millis(AddedRoundTrip.measure(schedule.delay())) + " ms.";
+        String delay = "";
+        if (!schedule.delay().isZero()) {
+            long nanos = AddedRoundTrip.measure(schedule.delay());
+            delay = " The proxy adds " + Report.millis(nanos) + " ms, so two round trips allow a thread "
+                    + Report.rate(1e9 / (2 * nanos)) + " cycles/s.";
+        }
         return LocalDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.SECONDS) + ", " + SystemDescription.describe()
                 + delay + " `" + schedule.settings() + "`";
     }

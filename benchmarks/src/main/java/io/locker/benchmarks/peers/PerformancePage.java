@@ -3,21 +3,25 @@ package io.locker.benchmarks.peers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 
 /**
  * A Markdown page whose tables the everyday benchmark writes, with the plot and the figures in files beside it.
  *
  * <p>A table goes between {@code <!-- generated: NAME -->} and {@code <!-- end -->}. All other text stays as it is.
+ * Runs with a delay have tables and files of their own, whose names end in {@code -network}.
  */
 final class PerformancePage {
     private static final String END = "<!-- end -->";
     private static final String BEGIN = "<!-- generated: ";
 
     private final Path page;
+    private final String suffix;
     private final EverydayResults earlierResults;
 
-    private PerformancePage(Path page) throws IOException {
+    private PerformancePage(Path page, String suffix) throws IOException {
+        this.suffix = suffix;
         this.page = page;
         Path figures = sibling(".tsv");
         try {
@@ -34,11 +38,11 @@ final class PerformancePage {
     /**
      * Reads and checks a page, so that a mistake shows before anything is measured.
      *
-     * @throws IllegalArgumentException if the page or its figures cannot be read, or a table has no place
+     * @throws IllegalArgumentException if the page or its figures cannot be read, or the ratios have no place
      */
-    static PerformancePage open(Path file) {
+    static PerformancePage open(Path file, Duration delay) {
         try {
-            PerformancePage page = new PerformancePage(file);
+            PerformancePage page = new PerformancePage(file, delay.isZero() ? "" : "-network");
             String unused = page.textWith(page.earlierResults);
             return page;
         } catch (IOException e) {
@@ -60,8 +64,6 @@ final class PerformancePage {
 
     private String textWith(EverydayResults results) throws IOException {
         Map<String, String> parts = new EverydayTables(results).all();
-        // The benchmark prints the comparison with another release, which is no subject for the manual.
-        parts.remove("baseline");
         parts.put(
                 "plot",
                 Comparison.measured(Comparison.WITH_PEERS, results).isEmpty()
@@ -70,8 +72,11 @@ final class PerformancePage {
                                 + sibling(".svg").getFileName() + ")");
         StringBuilder text = new StringBuilder(Files.readString(page));
         parts.forEach((name, part) -> {
-            String marker = BEGIN + name + " -->";
+            String marker = BEGIN + name + suffix + " -->";
             int begin = text.indexOf(marker);
+            if (begin < 0 && !name.equals("speedups")) {
+                return;
+            }
             int end = text.indexOf(END, begin);
             if (begin < 0 || end < 0 || text.lastIndexOf(BEGIN, end) != begin) {
                 throw new IllegalArgumentException(
@@ -83,6 +88,6 @@ final class PerformancePage {
     }
 
     private Path sibling(String extension) {
-        return page.resolveSibling(String.valueOf(page.getFileName()).replaceFirst("\\.md$", "") + extension);
+        return page.resolveSibling(String.valueOf(page.getFileName()).replaceFirst("\\.md$", "") + suffix + extension);
     }
 }

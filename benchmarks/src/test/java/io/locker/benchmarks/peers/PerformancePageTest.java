@@ -5,17 +5,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.benchmarks.clients.Competitor;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tests write invented figures into a copy of the real page. */
+/** The tests write invented figures into a page of their own. */
 class PerformancePageTest {
     private static final Path REAL_PAGE = Path.of("..", "docs", "evidence", "performance.md");
+    private static final String PAGE = Stream.of("summary", "plot", "speedups", "warm", "runs", "speedups-network")
+            .map(name -> "About " + name + ".\n<!-- generated: " + name + " -->\n<!-- end -->\n")
+            .collect(Collectors.joining());
     private static final Entrant LOCKER_ETCD = Entrant.of(Competitor.LOCKER_ETCD);
     private static final Entrant JETCD = Entrant.of(Competitor.JETCD);
     private static final Entrant LOCKER_MYSQL = Entrant.of(Competitor.LOCKER_MYSQL);
@@ -24,18 +31,20 @@ class PerformancePageTest {
     @TempDir
     Path temp;
 
+    private Duration delay = Duration.ZERO;
+
     private Path page() {
         return temp.resolve("performance.md");
     }
 
     @BeforeEach
-    void copyThePage() throws IOException {
-        Files.copy(REAL_PAGE, page());
+    void writeThePage() throws IOException {
+        Files.writeString(page(), PAGE);
     }
 
     /** Does to the page what one run of the benchmark does, and returns its text. */
     private String run(Consumer<EverydayResults> measurement) throws IOException {
-        PerformancePage page = PerformancePage.open(page());
+        PerformancePage page = PerformancePage.open(page(), delay);
         measurement.accept(page.earlierResults());
         page.write(page.earlierResults());
         return Files.readString(page());
@@ -68,7 +77,7 @@ class PerformancePageTest {
                 .contains("| `etcd:` / jetcd | 2.00 | 2.00 | **0.25** | (2.00) |")
                 .contains("| new names, 1 thread | jetcd | - | - |", "| turns | - | jetcd | - |")
                 .contains("| `etcd:` | 3,000 (2,700 to 3,300) | 3,000 (2,700 to 3,300) | 4.00 (3.60 to 4.40) | - |");
-        assertThat(prose(text)).isEqualTo(prose(Files.readString(REAL_PAGE)));
+        assertThat(prose(text)).isEqualTo(prose(PAGE));
     }
 
     @Test
@@ -121,7 +130,7 @@ class PerformancePageTest {
         });
 
         assertThat(text).contains("| `etcd:` / jetcd † | 2.00 |");
-        assertThat(new EverydayTables(PerformancePage.open(page()).earlierResults())
+        assertThat(new EverydayTables(PerformancePage.open(page(), delay).earlierResults())
                         .all()
                         .get("baseline"))
                 .contains("| `etcd:` / baseline † | 3.00 | 3.00 | 2.00 |");
@@ -150,20 +159,37 @@ class PerformancePageTest {
     }
 
     @Test
-    void theRealPageShowsTheFiguresOfItsFile() throws IOException {
-        Path figures = REAL_PAGE.resolveSibling("performance.tsv");
-        if (Files.exists(figures)) {
-            Files.copy(figures, temp.resolve("performance.tsv"));
-        }
+    void aRunWithADelayKeepsTheFiguresOfLoopback() throws IOException {
+        run(PerformancePageTest::putEtcd);
+        delay = Duration.ofMillis(1);
+        run(results -> {
+            put(results, LOCKER_ETCD, "a distant run", 300, 1);
+            put(results, JETCD, "a distant run", 100, 1);
+        });
+        delay = Duration.ZERO;
 
-        assertThat(run(results -> {})).isEqualTo(Files.readString(REAL_PAGE));
+        assertThat(run(results -> {})).containsSubsequence("jetcd | 2.00 |", "speedups-network", "jetcd | 3.00 |");
+    }
+
+    @Test
+    void theRealPageShowsTheFiguresOfItsFiles() throws IOException {
+        Files.writeString(page(), Files.readString(REAL_PAGE));
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(REAL_PAGE.resolveSibling(""), "performance*.tsv")) {
+            for (Path figures : files) {
+                Files.copy(figures, temp.resolve(figures.getFileName()));
+                delay = Duration.ofMillis(figures.endsWith("performance.tsv") ? 0 : 1);
+
+                assertThat(run(results -> {})).isEqualTo(Files.readString(REAL_PAGE));
+            }
+        }
+        assertThat(temp.resolve("performance.svg")).exists();
     }
 
     @Test
     void aPageWithoutAnEndMarkerIsRefusedBeforeTheRun() throws IOException {
         Files.writeString(page(), Files.readString(page()).replaceFirst("<!-- end -->", ""));
 
-        assertThatThrownBy(() -> PerformancePage.open(page()))
+        assertThatThrownBy(() -> PerformancePage.open(page(), delay))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("The page lacks a pair of markers.");
     }
@@ -172,7 +198,7 @@ class PerformancePageTest {
     void unreadableFiguresAreRefusedBeforeTheRun() throws IOException {
         Files.writeString(temp.resolve("performance.tsv"), "something else");
 
-        assertThatThrownBy(() -> PerformancePage.open(page()))
+        assertThatThrownBy(() -> PerformancePage.open(page(), delay))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("The page's figures cannot be read.");
     }
