@@ -6,7 +6,7 @@ import io.locker.testkit.server.DynaliteLaunchConfig;
 import io.locker.testkit.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
+@Tag("slow")
 final class DynamoDbOutageTest extends OutageContract {
     @Override
     protected ServerLaunchConfig server() {

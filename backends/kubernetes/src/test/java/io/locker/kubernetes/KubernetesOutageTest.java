@@ -14,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("slow")
 final class KubernetesOutageTest extends OutageContract {
     @Override
     protected ServerLaunchConfig server() {
@@ -45,7 +45,6 @@ final class KubernetesOutageTest extends OutageContract {
     }
 
     @Test
-    @Tag("slow")
     @Override
     @SuppressWarnings("JUnitMethodInvoked") // overridden only for the tag
     protected void clientsSurviveARestart() throws ExecutionException {
@@ -53,7 +52,6 @@ final class KubernetesOutageTest extends OutageContract {
     }
 
     @Test
-    @Tag("slow")
     @Override
     @SuppressWarnings("JUnitMethodInvoked") // overridden only for the tag
     protected void clientsRecoverFromAnEmptyRestart() throws ExecutionException {

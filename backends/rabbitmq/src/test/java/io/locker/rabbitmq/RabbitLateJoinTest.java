@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests a client that joins a long log. */
-@Tag("ci")
+@Tag("slow")
 final class RabbitLateJoinTest {
     private static final int BATCH = 10_000;
 
@@ -85,7 +85,6 @@ final class RabbitLateJoinTest {
     }
 
     @Test
-    @Tag("slow")
     @Timeout(600)
     void aNewcomerToAMillionEntriesJoinsFromTheSnapshot(TestReporter reporter) throws Exception {
         try (TestServer server = TestServers.own(RabbitLaunchConfig.PLAIN);

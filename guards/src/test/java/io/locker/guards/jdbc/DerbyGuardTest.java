@@ -2,7 +2,7 @@ package io.locker.guards.jdbc;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
+@Tag("slow")
 class DerbyGuardTest extends JdbcGuardContract {
 
     DerbyGuardTest() {

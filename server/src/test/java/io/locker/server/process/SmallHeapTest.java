@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /** Tests nodes with a small heap: clients that keep acquiring are refused, and a node that runs out of memory exits. */
 @OneAtATime
 @Timeout(300)
-@Tag("ci")
+@Tag("slow")
 final class SmallHeapTest {
     private static final int AT_ONCE = 500;
     private static final int OF_ONE_SESSION = 5_000;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Planted mistakes, one for each kind of input, which fuzzing must find: otherwise it looks at nothing. */
-@Tag("ci")
+@Tag("slow")
 class FuzzerFindsBugsTest {
     private static final int FOUND = 77;
     private static final int SECONDS = 180;
@@ -49,19 +49,16 @@ class FuzzerFindsBugsTest {
         finds("io.locker.wire.BuggyCallFuzzTarget", "It is another after it was written and read.");
     }
 
-    @Tag("slow")
     @Test
     void aFieldThatIsForgottenIsFoundInBytes() throws Exception {
         finds("io.locker.wire.BuggyCallBytesFuzzTarget", "It is another after it was written and read.");
     }
 
-    @Tag("slow")
     @Test
     void aRequestThatFailsIsFoundFromOneThatDoesNot() throws Exception {
         finds("io.locker.server.http.BuggyRequestFuzzTarget", "The refusal blames nobody, or is no sentence.");
     }
 
-    @Tag("slow")
     @Test
     void aFactThatIsForgottenIsFoundInText() throws Exception {
         finds("io.locker.statemachine.BuggyDocumentFuzzTarget", "It is another after it was written and read.");

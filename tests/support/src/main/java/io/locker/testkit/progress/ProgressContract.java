@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +120,7 @@ public abstract class ProgressContract {
      * spoils a round, so one of three suffices.
      */
     @Test
+    @Tag("slow")
     final void timedCallersGetAtLeastHalfOfWhatPatientOnesGet() throws InterruptedException {
         List<DistantClient> all = clients(crowdSize(), USUAL);
         double share = 0;
