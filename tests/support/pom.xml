@@ -17,7 +17,7 @@
   <properties>
     <test.secondRuns>1</test.secondRuns>
     <module.name>io.locker.testsupport</module.name>
-    <doclint.packages>io.locker.testkit</doclint.packages>
+    <doclint.packages>io.locker.testsupport</doclint.packages>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

@@ -21,7 +21,7 @@ import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
 import io.locker.client.LockClient;
 import io.locker.driver.ClientSettings;
-import io.locker.internal.BackendProviderLookup;
+import io.locker.internal.provider.BackendProviderLookup;
 import io.locker.service.ServiceConnector;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;

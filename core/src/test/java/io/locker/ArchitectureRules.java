@@ -150,9 +150,12 @@ final class ArchitectureRules {
                 .allowEmptyShould(true);
     }
 
-    /** Room of a package, without the root; empty for the root itself. */
+    /** Room of a package, without the root; empty for the root itself. The internal packages share one room. */
     String roomOf(JavaClass type) {
         String name = type.getPackageName();
+        if (name.startsWith(root + ".internal.")) {
+            return "internal";
+        }
         return name.equals(root) ? "" : name.substring(root.length() + 1);
     }
 

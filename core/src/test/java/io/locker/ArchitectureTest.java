@@ -46,6 +46,11 @@ class ArchitectureTest {
     }
 
     @Test
+    void everyInternalClassIsInAPackageThatNamesItsJob() {
+        assertThat(HOUSE.getPackage(ROOT + ".internal").getClasses()).isEmpty();
+    }
+
+    @Test
     void packagesAreFreeOfCycles() {
         architecture.isFreeOfCycles().check(HOUSE);
     }

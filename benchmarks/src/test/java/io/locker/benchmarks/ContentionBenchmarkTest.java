@@ -2,9 +2,9 @@ package io.locker.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
-import io.locker.testkit.server.ZooKeeperLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
+import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

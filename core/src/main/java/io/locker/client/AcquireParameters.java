@@ -4,7 +4,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.LockName;
 import io.locker.api.Waiting;
 import io.locker.driver.ClientContext;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.protocol.AcquireLifecycle.Trait;
 import io.locker.protocol.KeptGrant;
 import io.locker.protocol.LockOperation.WaitMode;

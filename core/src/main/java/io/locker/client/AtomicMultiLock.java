@@ -15,7 +15,7 @@ import io.locker.api.Release;
 import io.locker.hold.AcquireOptionValidation;
 import io.locker.hold.ClaimWaits;
 import io.locker.hold.LeakDetectingHold;
-import io.locker.internal.ForwardingHold;
+import io.locker.internal.holding.ForwardingHold;
 import io.locker.protocol.LockOperation;
 import io.locker.statemachine.Demand;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
 import io.locker.driver.SessionPool;
 import io.locker.hold.LockFailureTranslator;
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.LogThrottle;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.locker.client;
 import io.locker.driver.PartitionRouter;
 import io.locker.driver.SessionDriver;
 import io.locker.driver.SessionPool;
-import io.locker.internal.Uninterruptibly;
+import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.spi.TimeSource;
 
 /**

@@ -3,7 +3,7 @@ package io.locker.client;
 import io.locker.api.AcquireOptions;
 import io.locker.api.LockName;
 import io.locker.driver.ClientContext;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.protocol.KeptGrant;
 import io.locker.spi.Capability;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.locker.client;
 
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
-import io.locker.internal.Futures;
+import io.locker.internal.concurrent.Futures;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;

@@ -3,8 +3,8 @@ package io.locker.driver;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.BackendBugException;
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.BackendBugException;
+import io.locker.internal.failure.LogThrottle;
 import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
 

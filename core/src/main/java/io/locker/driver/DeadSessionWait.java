@@ -4,7 +4,7 @@ import io.locker.api.Liveness;
 import io.locker.api.LockInfo;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.spi.TimeSource;
 import java.util.ArrayList;
 import java.util.HashSet;

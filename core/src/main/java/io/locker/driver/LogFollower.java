@@ -2,8 +2,8 @@ package io.locker.driver;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
-import io.locker.internal.BackendBugException;
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.BackendBugException;
+import io.locker.internal.failure.LogThrottle;
 import io.locker.spi.LogBackend;
 import io.locker.spi.LogBackend.Entry;
 import io.locker.spi.LogBackend.Follower;

@@ -1,7 +1,7 @@
 package io.locker.driver;
 
 import io.locker.api.LockException;
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.LogThrottle;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
 

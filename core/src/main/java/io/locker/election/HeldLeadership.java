@@ -8,7 +8,7 @@ import io.locker.api.LeadershipEnd;
 import io.locker.api.LeadershipEnd.Reason;
 import io.locker.api.LockLostException;
 import io.locker.api.Loss;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import io.locker.views.ManagedHold;
 import java.util.List;

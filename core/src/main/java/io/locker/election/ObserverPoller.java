@@ -1,8 +1,8 @@
 package io.locker.election;
 
 import io.locker.api.LockInfo;
-import io.locker.internal.LogThrottle;
-import io.locker.internal.RetryPolicy;
+import io.locker.internal.failure.LogThrottle;
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.TimeSource;
 import java.util.ArrayList;
 import java.util.List;

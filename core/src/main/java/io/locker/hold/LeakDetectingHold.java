@@ -6,7 +6,7 @@ import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.Loss;
 import io.locker.api.Release;
-import io.locker.internal.ForwardingHold;
+import io.locker.internal.holding.ForwardingHold;
 import io.locker.protocol.HoldLifecycle;
 import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;

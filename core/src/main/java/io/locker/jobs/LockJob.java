@@ -9,7 +9,7 @@ import io.locker.api.JobInfo;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
 import io.locker.api.Waiting;
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.LogThrottle;
 import io.locker.spi.Capability;
 import java.time.Duration;
 import java.time.Instant;

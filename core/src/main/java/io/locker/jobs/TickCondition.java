@@ -3,7 +3,7 @@ package io.locker.jobs;
 import io.locker.api.Hold;
 import io.locker.api.LockInfo.AttachedValue;
 import io.locker.api.LockName;
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.LogThrottle;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -4,7 +4,7 @@ import io.locker.api.LimitReachedException;
 import io.locker.api.LockName;
 import io.locker.api.OperationId;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.TextSize;
+import io.locker.internal.payload.TextSize;
 import io.locker.merging.WorkFormat.Numbered;
 import io.locker.merging.WorkFormat.Parcel;
 import java.util.ArrayDeque;

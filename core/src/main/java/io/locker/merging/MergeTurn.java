@@ -4,7 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.Loss;
 import io.locker.api.OperationId;
-import io.locker.internal.SharedResult;
+import io.locker.internal.payload.SharedResult;
 import io.locker.merging.WorkClaimSender.Turn;
 import io.locker.merging.WorkFormat.Numbered;
 import io.locker.merging.WorkFormat.Parcel;

@@ -2,10 +2,10 @@ package io.locker.merging;
 
 import io.locker.api.LockException;
 import io.locker.api.LockLostException;
-import io.locker.internal.Backoff;
-import io.locker.internal.RetryPolicy;
-import io.locker.internal.SharedResult;
-import io.locker.internal.TextSize;
+import io.locker.internal.failure.Backoff;
+import io.locker.internal.failure.RetryPolicy;
+import io.locker.internal.payload.SharedResult;
+import io.locker.internal.payload.TextSize;
 import io.locker.merging.WorkClaimSender.Turn;
 import io.locker.spi.TimeSource;
 import java.util.ArrayList;

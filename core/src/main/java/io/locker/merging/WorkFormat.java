@@ -1,6 +1,6 @@
 package io.locker.merging;
 
-import io.locker.internal.SharedResult;
+import io.locker.internal.payload.SharedResult;
 import java.util.ArrayList;
 import java.util.List;
 

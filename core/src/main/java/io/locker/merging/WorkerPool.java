@@ -1,6 +1,6 @@
 package io.locker.merging;
 
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.LogThrottle;
 import io.locker.spi.TimeSource;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;

@@ -2,7 +2,7 @@ package io.locker.protocol;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.protocol.LockOperation.WaitMode;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

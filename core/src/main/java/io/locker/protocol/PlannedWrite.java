@@ -1,7 +1,7 @@
 package io.locker.protocol;
 
-import io.locker.internal.SharedResult;
-import io.locker.internal.TextSize;
+import io.locker.internal.payload.SharedResult;
+import io.locker.internal.payload.TextSize;
 import io.locker.protocol.PendingOperation.RequiredStep;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;

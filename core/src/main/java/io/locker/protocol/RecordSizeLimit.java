@@ -2,8 +2,8 @@ package io.locker.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.locker.internal.SharedResult;
-import io.locker.internal.TextSize;
+import io.locker.internal.payload.SharedResult;
+import io.locker.internal.payload.TextSize;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreProfile;
 import io.locker.statemachine.LockDocumentCodec;

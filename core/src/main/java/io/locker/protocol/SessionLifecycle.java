@@ -2,7 +2,7 @@ package io.locker.protocol;
 
 import io.locker.api.Loss;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.spi.StoreSessions.NewSession;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.locker.sharding;
 import io.locker.api.Hold;
 import io.locker.api.OwnedShard;
 import io.locker.api.ShardListener;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.sharding.StartBackoff.Starts;
 import io.locker.spi.TimeSource;
 import java.time.Duration;

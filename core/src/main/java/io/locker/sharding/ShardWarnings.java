@@ -1,6 +1,6 @@
 package io.locker.sharding;
 
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.LogThrottle;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
 import java.util.Map;

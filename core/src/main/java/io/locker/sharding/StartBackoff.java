@@ -1,6 +1,6 @@
 package io.locker.sharding;
 
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.spi.TimeSource;
 import java.util.concurrent.TimeUnit;
 

@@ -2,7 +2,7 @@ package io.locker.tableclient;
 
 import io.locker.api.LockException;
 import io.locker.api.LockName;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.LockOperation;
 import io.locker.replica.LogEntry;

@@ -5,7 +5,7 @@ import io.locker.api.Liveness;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.BackendBugException;
+import io.locker.internal.failure.BackendBugException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.BackendResponse;
 import io.locker.protocol.ClaimUpdate;

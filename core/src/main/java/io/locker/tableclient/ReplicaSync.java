@@ -1,6 +1,6 @@
 package io.locker.tableclient;
 
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.replica.ParticipantSettings;
 import io.locker.replica.Replica;
 import io.locker.spi.LogBackend.Entry;

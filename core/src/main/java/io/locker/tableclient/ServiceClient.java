@@ -2,7 +2,7 @@ package io.locker.tableclient;
 
 import io.locker.api.LockException;
 import io.locker.api.LockName;
-import io.locker.internal.BackendBugException;
+import io.locker.internal.failure.BackendBugException;
 import io.locker.protocol.BackendRequest;
 import io.locker.protocol.ClaimUpdate;
 import io.locker.protocol.LockOperation;

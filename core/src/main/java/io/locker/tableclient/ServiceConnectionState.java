@@ -1,6 +1,6 @@
 package io.locker.tableclient;
 
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

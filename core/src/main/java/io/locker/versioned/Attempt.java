@@ -2,7 +2,7 @@ package io.locker.versioned;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
-import io.locker.internal.LoginBackoff;
+import io.locker.internal.credentials.LoginBackoff;
 import io.locker.spi.TimeSource;
 import io.locker.versioned.StoreRunner.Kind;
 import java.time.Duration;

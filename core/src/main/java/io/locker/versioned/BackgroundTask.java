@@ -1,6 +1,6 @@
 package io.locker.versioned;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.locks.ReentrantLock;

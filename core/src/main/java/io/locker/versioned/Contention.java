@@ -1,6 +1,6 @@
 package io.locker.versioned;
 
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.spi.TimeSource;
 import java.util.concurrent.atomic.AtomicInteger;
 

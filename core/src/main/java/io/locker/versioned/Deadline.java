@@ -1,8 +1,8 @@
 package io.locker.versioned;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Backoff;
-import io.locker.internal.Uninterruptibly;
+import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.internal.failure.Backoff;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.SplittableRandom;

@@ -1,7 +1,7 @@
 package io.locker.versioned;
 
 import io.locker.api.LockException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

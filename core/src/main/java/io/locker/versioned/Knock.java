@@ -1,8 +1,8 @@
 package io.locker.versioned;
 
 import io.locker.api.LockException;
-import io.locker.internal.Backoff;
-import io.locker.internal.Uninterruptibly;
+import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.internal.failure.Backoff;
 import io.locker.spi.VersionedStore.Item;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

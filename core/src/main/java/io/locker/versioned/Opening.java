@@ -1,9 +1,9 @@
 package io.locker.versioned;
 
 import io.locker.api.LockException;
-import io.locker.internal.Backoff;
-import io.locker.internal.RetryPolicy;
-import io.locker.internal.Uninterruptibly;
+import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.internal.failure.Backoff;
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.TimeSource;
 import java.net.ConnectException;

@@ -1,8 +1,8 @@
 package io.locker.versioned;
 
-import io.locker.internal.Authority;
-import io.locker.internal.Credentials;
-import io.locker.internal.PasswordSource;
+import io.locker.internal.credentials.Authority;
+import io.locker.internal.credentials.Credentials;
+import io.locker.internal.credentials.PasswordSource;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.HostPort;
 import java.util.List;

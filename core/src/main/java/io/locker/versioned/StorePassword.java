@@ -1,7 +1,7 @@
 package io.locker.versioned;
 
-import io.locker.internal.Credentials;
-import io.locker.internal.PasswordSource;
+import io.locker.internal.credentials.Credentials;
+import io.locker.internal.credentials.PasswordSource;
 import io.locker.spi.BackendProvider.OpenRequest;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.locker.versioned;
 
-import io.locker.internal.CertificateExaminer;
-import io.locker.internal.Pem;
-import io.locker.internal.TlsContexts;
-import io.locker.internal.TlsOptions;
+import io.locker.internal.tls.CertificateExaminer;
+import io.locker.internal.tls.Pem;
+import io.locker.internal.tls.TlsContexts;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Checkup;
 import io.locker.spi.HostPort;

@@ -1,7 +1,7 @@
 package io.locker.versioned;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.setup.NotSetUp;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Checkup;

@@ -11,7 +11,7 @@ import io.locker.api.LockTimeoutException;
 import io.locker.api.LostMonitorException;
 import io.locker.api.ReentrantDistributedLock;
 import io.locker.api.Release;
-import io.locker.internal.Futures;
+import io.locker.internal.concurrent.Futures;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

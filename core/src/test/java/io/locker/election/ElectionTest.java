@@ -16,7 +16,7 @@ import io.locker.api.LeadershipEnd;
 import io.locker.api.LeadershipEnd.Reason;
 import io.locker.api.LockInfo;
 import io.locker.api.Loss;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.io.IOException;
 import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.time.Duration;

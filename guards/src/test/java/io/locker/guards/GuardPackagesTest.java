@@ -49,7 +49,7 @@ class GuardPackagesTest {
                         SERVLETS,
                         "org.jspecify.annotations",
                         "io.locker.api",
-                        "io.locker.internal",
+                        "io.locker.internal..",
                         ROOT,
                         ROOT + "." + room + "..")
                 .check(CLASSES);

@@ -1,6 +1,6 @@
 package io.locker.server;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.engine.ServerEngine;
 import io.locker.server.engine.ServerStatus;
 import java.util.concurrent.ScheduledThreadPoolExecutor;

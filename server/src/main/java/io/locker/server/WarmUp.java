@@ -1,7 +1,7 @@
 package io.locker.server;
 
 import io.locker.api.NotPermittedException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.access.Administrator;
 import io.locker.server.access.ClientAuthenticator;
 import io.locker.server.access.Credentials;

@@ -1,6 +1,6 @@
 package io.locker.server;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.server.log.LogStatus;

@@ -10,7 +10,7 @@ import io.locker.server.remote.TestCluster;
 import io.locker.server.tls.ClientAuth;
 import io.locker.server.tls.TlsFiles;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestCertificate;
+import io.locker.testsupport.server.TestCertificate;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

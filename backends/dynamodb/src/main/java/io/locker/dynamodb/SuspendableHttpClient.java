@@ -1,6 +1,6 @@
 package io.locker.dynamodb;
 
-import io.locker.internal.RotatingResolver;
+import io.locker.internal.hosts.RotatingResolver;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.locker.dynamodb;
 
-import static io.locker.testkit.server.DynaliteLaunchConfig.TABLE;
+import static io.locker.testsupport.server.DynaliteLaunchConfig.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

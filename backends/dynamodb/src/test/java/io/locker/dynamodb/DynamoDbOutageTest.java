@@ -1,9 +1,9 @@
 package io.locker.dynamodb;
 
 import io.locker.dynamodb.request.DynamoDbRequests;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.server.DynaliteLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.server.DynaliteLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

@@ -1,7 +1,7 @@
 package io.locker.dynamodb;
 
 import io.locker.dynamodb.guard.DynamoDbGuard;
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 import java.util.List;
 
 /** Checks the API of this module against {@code api.txt}. */

@@ -1,9 +1,9 @@
 package io.locker.etcd;
 
-import io.locker.internal.Authority;
-import io.locker.internal.Credentials;
-import io.locker.internal.PasswordSource;
-import io.locker.internal.TlsOptions;
+import io.locker.internal.credentials.Authority;
+import io.locker.internal.credentials.Credentials;
+import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.net.URI;

@@ -3,7 +3,7 @@ package io.locker.etcd;
 import io.locker.api.LockException;
 import io.locker.etcd.proto.Member;
 import io.locker.etcd.proto.MemberListRequest;
-import io.locker.internal.SilentHosts;
+import io.locker.internal.hosts.SilentHosts;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;

@@ -2,7 +2,7 @@ package io.locker.etcd;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.locker.internal.TlsOptions;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;
 import io.locker.spi.Guarantee;

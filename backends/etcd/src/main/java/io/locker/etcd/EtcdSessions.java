@@ -11,7 +11,7 @@ import io.locker.etcd.proto.Operation;
 import io.locker.etcd.proto.RangeResponse;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.TimeSource;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.etcd.proto.Operation;
 import io.locker.etcd.proto.TxnRequest;
 import io.locker.etcd.proto.TxnResponse;
-import io.locker.internal.GroupCommit;
+import io.locker.internal.store.GroupCommit;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,12 +6,12 @@ import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
 import io.locker.spi.Question;
 import io.locker.testkit.Examination;
-import io.locker.testkit.health.HealthContract;
-import io.locker.testkit.health.Plants;
-import io.locker.testkit.server.EtcdLaunchConfig;
-import io.locker.testkit.server.TestCluster;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.health.HealthContract;
+import io.locker.testsupport.health.Plants;
+import io.locker.testsupport.server.EtcdLaunchConfig;
+import io.locker.testsupport.server.TestCluster;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

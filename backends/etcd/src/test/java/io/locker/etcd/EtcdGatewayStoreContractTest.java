@@ -2,8 +2,8 @@ package io.locker.etcd;
 
 import io.locker.testkit.StoreContract;
 import io.locker.testkit.StoreSubject;
-import io.locker.testkit.server.EtcdLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.EtcdLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

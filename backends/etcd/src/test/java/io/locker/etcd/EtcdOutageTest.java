@@ -1,10 +1,10 @@
 package io.locker.etcd;
 
-import io.locker.testkit.outage.OutageCluster;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.outage.ReplicatedServer;
-import io.locker.testkit.server.EtcdLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.outage.OutageCluster;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.outage.ReplicatedServer;
+import io.locker.testsupport.server.EtcdLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;

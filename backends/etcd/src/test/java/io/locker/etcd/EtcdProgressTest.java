@@ -1,8 +1,8 @@
 package io.locker.etcd;
 
-import io.locker.testkit.progress.NetworkProgressContract;
-import io.locker.testkit.server.EtcdLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.progress.NetworkProgressContract;
+import io.locker.testsupport.server.EtcdLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 

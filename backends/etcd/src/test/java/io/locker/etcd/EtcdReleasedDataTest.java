@@ -3,7 +3,7 @@ package io.locker.etcd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.spi.StoreBackend;
-import io.locker.testkit.compatibility.ReleasedData;
+import io.locker.testsupport.compatibility.ReleasedData;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

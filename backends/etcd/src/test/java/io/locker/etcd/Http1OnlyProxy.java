@@ -2,7 +2,7 @@ package io.locker.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

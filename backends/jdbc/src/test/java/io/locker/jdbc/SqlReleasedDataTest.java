@@ -1,10 +1,10 @@
 package io.locker.jdbc;
 
-import io.locker.testkit.compatibility.ReleasedData;
-import io.locker.testkit.server.MariaDbLaunchConfig;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;

@@ -1,8 +1,8 @@
 package io.locker.kafka;
 
-import io.locker.internal.Authority;
-import io.locker.internal.PasswordSource;
-import io.locker.internal.UserFile;
+import io.locker.internal.credentials.Authority;
+import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.text.UserFile;
 import io.locker.spi.BackendUri;
 import java.io.IOException;
 import java.io.StringReader;

@@ -2,7 +2,7 @@ package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,8 +1,8 @@
 package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.LoginBackoff;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.credentials.LoginBackoff;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.locker.kafka;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.LoginBackoff;
+import io.locker.internal.credentials.LoginBackoff;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;

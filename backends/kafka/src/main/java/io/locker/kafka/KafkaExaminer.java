@@ -2,9 +2,9 @@ package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
-import io.locker.internal.CertificateExaminer;
-import io.locker.internal.PasswordSource;
-import io.locker.internal.SilentHosts;
+import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.hosts.SilentHosts;
+import io.locker.internal.tls.CertificateExaminer;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;

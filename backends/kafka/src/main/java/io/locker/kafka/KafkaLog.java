@@ -1,7 +1,7 @@
 package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.kafka.KafkaRecordFormat.Kind;
 import io.locker.kafka.KafkaRecordFormat.Origin;
 import io.locker.kafka.KafkaSnapshots.AvailableSnapshots;

@@ -1,7 +1,7 @@
 package io.locker.kafka;
 
-import io.locker.internal.Credentials;
-import io.locker.internal.TlsOptions;
+import io.locker.internal.credentials.Credentials;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.BackendUri;
 import java.security.KeyStore;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.BackendBugException;
+import io.locker.internal.failure.BackendBugException;
 import io.locker.kafka.KafkaRecordFormat.Kind;
 import io.locker.kafka.KafkaRecordFormat.Origin;
 import io.locker.spi.LogBackend.Entry;

@@ -1,7 +1,7 @@
 package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;

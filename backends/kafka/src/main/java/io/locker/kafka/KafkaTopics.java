@@ -1,8 +1,8 @@
 package io.locker.kafka;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Backoff;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.failure.Backoff;
+import io.locker.internal.setup.NotSetUp;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

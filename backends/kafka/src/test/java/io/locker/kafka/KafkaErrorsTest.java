@@ -2,7 +2,7 @@ package io.locker.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.internal.LoginBackoff;
+import io.locker.internal.credentials.LoginBackoff;
 import io.locker.spi.BackendUri;
 import io.locker.spi.TimeSource;
 import java.time.Duration;

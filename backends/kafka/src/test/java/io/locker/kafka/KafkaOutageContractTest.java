@@ -1,14 +1,14 @@
 package io.locker.kafka;
 
 import io.locker.spi.BackendUri;
-import io.locker.testkit.outage.OutageCluster;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.outage.PasswordLogin;
-import io.locker.testkit.outage.ReplicatedServer;
-import io.locker.testkit.server.KafkaLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.outage.OutageCluster;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.outage.ReplicatedServer;
+import io.locker.testsupport.server.KafkaLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

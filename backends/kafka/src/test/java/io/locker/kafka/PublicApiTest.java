@@ -2,7 +2,7 @@ package io.locker.kafka;
 
 import io.locker.kafka.guard.TransactionTimeoutException;
 import io.locker.kafka.guard.TransactionalGuard;
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 import java.util.List;
 
 /** Checks the API of this module against {@code api.txt}. */

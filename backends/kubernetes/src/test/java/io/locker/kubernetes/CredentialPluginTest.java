@@ -6,14 +6,14 @@ import static org.assertj.core.api.Assertions.catchRuntimeException;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.RetryPolicy;
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.kubernetes.ScriptedApiServer.Reply;
 import io.locker.kubernetes.ScriptedApiServer.Request;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.KubernetesLaunchConfig;
+import io.locker.testsupport.server.KubernetesLaunchConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.locker.kubernetes;
 
 import io.locker.spi.BackendUri;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.outage.PasswordLogin;
-import io.locker.testkit.server.KubernetesLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.server.KubernetesLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

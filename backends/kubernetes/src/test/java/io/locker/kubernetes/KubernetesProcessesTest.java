@@ -1,6 +1,6 @@
 package io.locker.kubernetes;
 
-import io.locker.testkit.ContendingProcessesContract;
+import io.locker.testsupport.ContendingProcessesContract;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 

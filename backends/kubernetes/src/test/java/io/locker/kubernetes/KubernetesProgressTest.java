@@ -1,9 +1,9 @@
 package io.locker.kubernetes;
 
-import io.locker.testkit.progress.NetworkProgressContract;
-import io.locker.testkit.server.KubernetesLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.progress.NetworkProgressContract;
+import io.locker.testsupport.server.KubernetesLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

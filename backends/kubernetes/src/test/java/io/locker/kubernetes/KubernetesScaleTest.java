@@ -3,10 +3,10 @@ package io.locker.kubernetes;
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
 import io.locker.testkit.VersionedStoreSubject;
-import io.locker.testkit.server.KubernetesLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
-import io.locker.testkit.versioned.VersionedScaleContract;
+import io.locker.testsupport.server.KubernetesLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
+import io.locker.testsupport.versioned.VersionedScaleContract;
 
 /** Each test has a server of its own, because so many Leases would slow down the others, and take long to delete. */
 final class KubernetesScaleTest extends VersionedScaleContract {

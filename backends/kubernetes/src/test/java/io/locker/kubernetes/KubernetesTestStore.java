@@ -5,9 +5,9 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
 import io.locker.testkit.VersionedStoreSubject;
-import io.locker.testkit.server.KubernetesLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.KubernetesLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.util.List;
 import java.util.UUID;
 

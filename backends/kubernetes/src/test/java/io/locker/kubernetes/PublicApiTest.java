@@ -1,6 +1,6 @@
 package io.locker.kubernetes;
 
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 
 /** Checks the API of this module against {@code api.txt}. */
 class PublicApiTest extends ApiContract {}

@@ -12,7 +12,7 @@ import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.KubernetesLaunchConfig;
+import io.locker.testsupport.server.KubernetesLaunchConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

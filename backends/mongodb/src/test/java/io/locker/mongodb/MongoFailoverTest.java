@@ -1,8 +1,8 @@
 package io.locker.mongodb;
 
-import io.locker.testkit.StoreFailoverContract;
-import io.locker.testkit.server.MongoLaunchConfig;
-import io.locker.testkit.server.TestCluster;
+import io.locker.testsupport.StoreFailoverContract;
+import io.locker.testsupport.server.MongoLaunchConfig;
+import io.locker.testsupport.server.TestCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;

@@ -13,7 +13,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Item;
 import io.locker.spi.VersionedStore.Put;
-import io.locker.testkit.server.FaultProxy;
+import io.locker.testsupport.server.FaultProxy;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.locker.mongodb;
 
-import static io.locker.testkit.server.MongoLaunchConfig.DEFAULT_ELECTION_TIMEOUT;
+import static io.locker.testsupport.server.MongoLaunchConfig.DEFAULT_ELECTION_TIMEOUT;
 
-import io.locker.testkit.outage.BlockedWrites;
-import io.locker.testkit.outage.OutageCluster;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.outage.PasswordLogin;
-import io.locker.testkit.outage.ReplicatedServer;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.MongoLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.outage.BlockedWrites;
+import io.locker.testsupport.outage.OutageCluster;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.outage.ReplicatedServer;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.MongoLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

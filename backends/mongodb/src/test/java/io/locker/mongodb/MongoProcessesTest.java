@@ -1,7 +1,7 @@
 package io.locker.mongodb;
 
 import com.mongodb.client.model.Filters;
-import io.locker.testkit.ContendingProcessesContract;
+import io.locker.testsupport.ContendingProcessesContract;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;

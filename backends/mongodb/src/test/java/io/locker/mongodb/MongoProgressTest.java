@@ -1,8 +1,8 @@
 package io.locker.mongodb;
 
-import io.locker.testkit.progress.NetworkProgressContract;
-import io.locker.testkit.server.MongoLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.progress.NetworkProgressContract;
+import io.locker.testsupport.server.MongoLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

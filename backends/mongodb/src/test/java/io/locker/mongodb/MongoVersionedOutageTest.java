@@ -2,9 +2,9 @@ package io.locker.mongodb;
 
 import io.locker.testkit.VersionedOutageContract;
 import io.locker.testkit.VersionedStoreSubject;
-import io.locker.testkit.server.MongoLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.MongoLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Tag;
 

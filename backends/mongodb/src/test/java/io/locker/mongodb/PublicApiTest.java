@@ -2,7 +2,7 @@ package io.locker.mongodb;
 
 import io.locker.mongodb.guard.MongoDocumentGuard;
 import io.locker.mongodb.guard.MongoTransactionGuard;
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 import java.util.List;
 
 /** Checks the API of this module against {@code api.txt}. */

@@ -1,6 +1,6 @@
 package io.locker.nis;
 
-import io.locker.internal.UserFile;
+import io.locker.internal.text.UserFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

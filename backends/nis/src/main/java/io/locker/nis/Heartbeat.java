@@ -1,6 +1,6 @@
 package io.locker.nis;
 
-import io.locker.internal.StalledHeartbeatDetector;
+import io.locker.internal.store.StalledHeartbeatDetector;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

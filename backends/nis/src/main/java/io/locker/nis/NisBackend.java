@@ -2,7 +2,7 @@ package io.locker.nis;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
-import io.locker.internal.StalledHeartbeatDetector;
+import io.locker.internal.store.StalledHeartbeatDetector;
 import io.locker.nis.rpc.Deadline;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;

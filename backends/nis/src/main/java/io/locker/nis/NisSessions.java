@@ -3,7 +3,7 @@ package io.locker.nis;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Liveness;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.StalledHeartbeatDetector;
+import io.locker.internal.store.StalledHeartbeatDetector;
 import io.locker.nis.rpc.Deadline;
 import io.locker.spi.StoreSessions;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.locker.Locker;
 import io.locker.api.LockName;
-import io.locker.internal.StalledHeartbeatDetector;
+import io.locker.internal.store.StalledHeartbeatDetector;
 import io.locker.memory.VirtualTime;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;

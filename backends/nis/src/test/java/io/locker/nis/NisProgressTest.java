@@ -1,11 +1,11 @@
 package io.locker.nis;
 
-import io.locker.testkit.outage.ProxiedAddress;
-import io.locker.testkit.progress.NetworkProgressContract;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.NisLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.outage.ProxiedAddress;
+import io.locker.testsupport.progress.NetworkProgressContract;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.NisLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

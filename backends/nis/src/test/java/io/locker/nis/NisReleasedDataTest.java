@@ -3,8 +3,8 @@ package io.locker.nis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.Hold;
-import io.locker.testkit.compatibility.ReleasedData;
-import io.locker.testkit.server.NisLaunchConfig;
+import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.server.NisLaunchConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

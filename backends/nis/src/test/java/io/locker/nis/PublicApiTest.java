@@ -1,6 +1,6 @@
 package io.locker.nis;
 
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 
 /** Checks the address schemes of this module against {@code api.txt}. It offers no types to programs. */
 class PublicApiTest extends ApiContract {}

@@ -3,7 +3,7 @@ package io.locker.rabbitmq;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.rabbitmq.RabbitMessage.Kind;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;

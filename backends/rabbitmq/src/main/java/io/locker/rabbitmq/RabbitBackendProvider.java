@@ -1,6 +1,6 @@
 package io.locker.rabbitmq;
 
-import io.locker.internal.PasswordSource;
+import io.locker.internal.credentials.PasswordSource;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;

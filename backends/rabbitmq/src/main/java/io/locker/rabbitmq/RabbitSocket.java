@@ -1,6 +1,6 @@
 package io.locker.rabbitmq;
 
-import io.locker.internal.HostAddress;
+import io.locker.internal.hosts.HostAddress;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
 import java.net.Socket;

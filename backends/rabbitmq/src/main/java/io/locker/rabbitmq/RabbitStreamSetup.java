@@ -6,7 +6,7 @@ import com.rabbitmq.client.Connection;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.setup.NotSetUp;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;

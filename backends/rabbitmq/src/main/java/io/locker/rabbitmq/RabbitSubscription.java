@@ -1,8 +1,8 @@
 package io.locker.rabbitmq;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.BackendBugException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.failure.BackendBugException;
 import io.locker.rabbitmq.RabbitMessage.Kind;
 import io.locker.rabbitmq.RabbitStreamReader.Arrival;
 import io.locker.spi.LogBackend.Entry;

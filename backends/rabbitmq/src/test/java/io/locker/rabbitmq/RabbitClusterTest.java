@@ -11,7 +11,7 @@ import io.locker.api.Release;
 import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
 import io.locker.testkit.RecordingLogFollower;
-import io.locker.testkit.server.RabbitLaunchConfig;
+import io.locker.testsupport.server.RabbitLaunchConfig;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

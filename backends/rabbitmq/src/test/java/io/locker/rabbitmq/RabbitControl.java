@@ -1,9 +1,9 @@
 package io.locker.rabbitmq;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.RabbitLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.RabbitLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;

@@ -7,9 +7,9 @@ import io.locker.spi.Checkup.Status;
 import io.locker.spi.Question;
 import io.locker.testkit.Await;
 import io.locker.testkit.Examination;
-import io.locker.testkit.health.HealthContract;
-import io.locker.testkit.health.Plants;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.health.HealthContract;
+import io.locker.testsupport.health.Plants;
+import io.locker.testsupport.server.TestServers;
 import org.junit.jupiter.api.Test;
 
 /** What {@code locker doctor} learns from a real RabbitMQ. */

@@ -1,13 +1,13 @@
 package io.locker.rabbitmq;
 
-import io.locker.testkit.outage.BlockedWrites;
-import io.locker.testkit.outage.OutageCluster;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.outage.PasswordLogin;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.RabbitLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.outage.BlockedWrites;
+import io.locker.testsupport.outage.OutageCluster;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.RabbitLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 

@@ -1,9 +1,9 @@
 package io.locker.rabbitmq;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.RabbitLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.RabbitLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.locker.redis;
 
-import io.locker.internal.Credentials;
+import io.locker.internal.credentials.Credentials;
 import java.util.concurrent.CompletableFuture;
 
 /** Supplies the credentials for each new connection, in place of those in the address. */

@@ -1,9 +1,9 @@
 package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.Futures;
-import io.locker.internal.HostRotation.Failure;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.concurrent.Futures;
+import io.locker.internal.hosts.HostRotation.Failure;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.util.ArrayDeque;

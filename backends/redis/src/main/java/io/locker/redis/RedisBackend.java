@@ -2,7 +2,7 @@ package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.setup.NotSetUp;
 import io.locker.redis.RedisPrimaryConnection.Repeatability;
 import io.locker.redis.RedisReplicaAck.Confirmation;
 import io.locker.spi.BackendUri;

@@ -1,9 +1,9 @@
 package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Credentials;
-import io.locker.internal.HostRotation;
-import io.locker.internal.TlsOptions;
+import io.locker.internal.credentials.Credentials;
+import io.locker.internal.hosts.HostRotation;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.io.IOException;

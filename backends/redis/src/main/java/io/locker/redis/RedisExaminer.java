@@ -2,10 +2,10 @@ package io.locker.redis;
 
 import io.locker.api.LockException;
 import io.locker.api.LockName;
-import io.locker.internal.CertificateExaminer;
-import io.locker.internal.PasswordSource;
-import io.locker.internal.SeparateServers;
-import io.locker.internal.SilentHosts;
+import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.hosts.SeparateServers;
+import io.locker.internal.hosts.SilentHosts;
+import io.locker.internal.tls.CertificateExaminer;
 import io.locker.redis.RedisAddress.Settings;
 import io.locker.redis.RedisReplicaAck.Confirmation;
 import io.locker.redis.RedisSubscription.Kind;

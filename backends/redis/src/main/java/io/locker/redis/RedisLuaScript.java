@@ -1,6 +1,6 @@
 package io.locker.redis;
 
-import io.locker.internal.ResourceText;
+import io.locker.internal.text.ResourceText;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package io.locker.redis;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.redis.BrokenConnectionException.DeliveryStatus;
 import io.locker.redis.RedisErrors.Verdict;
 import io.locker.spi.HostPort;

@@ -1,8 +1,8 @@
 package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.HostRotation;
-import io.locker.internal.HostRotation.Failure;
+import io.locker.internal.hosts.HostRotation;
+import io.locker.internal.hosts.HostRotation.Failure;
 import io.locker.redis.PrimarySearch.Answer;
 import io.locker.redis.PrimarySearch.Candidate;
 import io.locker.redis.PrimarySearch.Failed;

@@ -1,9 +1,9 @@
 package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Backoff;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.WakeUpMessage;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.failure.Backoff;
+import io.locker.internal.store.WakeUpMessage;
 import io.locker.redis.RedisSubscription.PublishedMessage;
 import io.locker.spi.HostPort;
 import io.locker.spi.StoreSessions.WakeListener;

@@ -1,9 +1,9 @@
 package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Backoff;
-import io.locker.internal.Credentials;
-import io.locker.internal.LoginBackoff;
+import io.locker.internal.credentials.Credentials;
+import io.locker.internal.credentials.LoginBackoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.spi.TimeSource;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;

@@ -1,8 +1,8 @@
 package io.locker.redis;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.TlsContexts;
-import io.locker.internal.TlsOptions;
+import io.locker.internal.tls.TlsContexts;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.HostPort;
 import java.io.FileInputStream;
 import java.io.IOException;

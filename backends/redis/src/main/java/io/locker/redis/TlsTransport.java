@@ -1,6 +1,6 @@
 package io.locker.redis;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.io.EOFException;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.HostRotation.Failure;
+import io.locker.internal.hosts.HostRotation.Failure;
 import io.locker.redis.PrimarySearch.Answer;
 import io.locker.redis.PrimarySearch.Candidate;
 import io.locker.redis.PrimarySearch.Failed;

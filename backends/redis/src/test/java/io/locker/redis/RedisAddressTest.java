@@ -3,7 +3,7 @@ package io.locker.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.internal.TlsOptions;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.locker.redis;
 
-import io.locker.testkit.outage.OutageCluster;
+import io.locker.testsupport.outage.OutageCluster;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 

@@ -3,7 +3,7 @@ package io.locker.redis;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Credentials;
+import io.locker.internal.credentials.Credentials;
 import io.locker.redis.RedisConnector.ConnectionRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;

@@ -2,11 +2,11 @@ package io.locker.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.QueueTrafficBytes;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.QueueTrafficBytes;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.RedisLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import io.locker.api.LockName;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.FaultProxy;
+import io.locker.testsupport.server.FaultProxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;

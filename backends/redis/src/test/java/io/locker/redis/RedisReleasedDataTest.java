@@ -2,10 +2,10 @@ package io.locker.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.locker.testkit.compatibility.ReleasedData;
-import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.compatibility.ReleasedData;
+import io.locker.testsupport.server.RedisLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package io.locker.redis;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.RedisLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 
 /** A Redis Cluster of a primary with all slots, and its replica. */
 final class ReplicatedShard implements AutoCloseable {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Credentials;
+import io.locker.internal.credentials.Credentials;
 import io.locker.memory.VirtualTime;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,7 +1,7 @@
 package io.locker.redis;
 
-import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.server.RedisLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import java.util.List;
 
 /**

@@ -4,7 +4,7 @@ import io.locker.Locker;
 import io.locker.api.OwnedShard;
 import io.locker.api.ShardListener;
 import io.locker.api.ShardMember;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executors;

@@ -1,7 +1,7 @@
 package io.locker.remote;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.UserFile;
+import io.locker.internal.text.UserFile;
 import io.locker.spi.BackendUri;
 import java.io.IOException;
 import java.nio.file.Path;

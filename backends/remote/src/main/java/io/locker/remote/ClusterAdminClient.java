@@ -7,7 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.HostAddress;
+import io.locker.internal.hosts.HostAddress;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Checkup;
 import io.locker.spi.HostPort;

@@ -1,7 +1,7 @@
 package io.locker.remote;
 
-import io.locker.internal.HostAddress;
-import io.locker.internal.TlsOptions;
+import io.locker.internal.hosts.HostAddress;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.HostPort;
 import java.io.IOException;
 import java.net.Proxy;

@@ -1,7 +1,7 @@
 package io.locker.remote;
 
 import io.locker.api.LockException;
-import io.locker.internal.LoginBackoff;
+import io.locker.internal.credentials.LoginBackoff;
 import io.locker.remote.RemoteConnection.ConnectionContext;
 import io.locker.spi.HostPort;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.locker.remote;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Backoff;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.HostAddress;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.failure.Backoff;
+import io.locker.internal.hosts.HostAddress;
 import io.locker.remote.RemoteConnection.ConnectionContext;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;

@@ -1,6 +1,6 @@
 package io.locker.remote;
 
-import io.locker.internal.TlsOptions;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.locker.remote;
 
 import io.locker.api.NotPermittedException;
-import io.locker.internal.CertificateExaminer;
-import io.locker.internal.SeparateServers;
-import io.locker.internal.SilentHosts;
+import io.locker.internal.hosts.SeparateServers;
+import io.locker.internal.hosts.SilentHosts;
+import io.locker.internal.tls.CertificateExaminer;
 import io.locker.remote.ClusterAdminClient.Health;
 import io.locker.remote.ClusterAdminClient.Node;
 import io.locker.remote.ClusterAdminClient.Role;

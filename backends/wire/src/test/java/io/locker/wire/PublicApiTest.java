@@ -6,7 +6,7 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.DescriptorProtos.MethodDescriptorProto;
 import com.google.protobuf.DescriptorProtos.ServiceDescriptorProto;
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 import io.locker.wire.proto.Proto;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.locker.zookeeper;
 
-import io.locker.internal.AddressRotation;
-import io.locker.internal.HostAddress;
+import io.locker.internal.hosts.AddressRotation;
+import io.locker.internal.hosts.HostAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.locker.zookeeper;
 
-import io.locker.internal.TlsContexts;
-import io.locker.internal.TlsOptions;
+import io.locker.internal.tls.TlsContexts;
+import io.locker.internal.tls.TlsOptions;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

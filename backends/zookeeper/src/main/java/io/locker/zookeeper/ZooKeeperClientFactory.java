@@ -3,9 +3,9 @@ package io.locker.zookeeper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Credentials;
-import io.locker.internal.TlsOptions;
-import io.locker.internal.UserFile;
+import io.locker.internal.credentials.Credentials;
+import io.locker.internal.text.UserFile;
+import io.locker.internal.tls.TlsOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.locker.zookeeper;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.AddressRotation;
-import io.locker.internal.Credentials;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.LoginBackoff;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.credentials.Credentials;
+import io.locker.internal.credentials.LoginBackoff;
+import io.locker.internal.hosts.AddressRotation;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package io.locker.zookeeper;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.Credentials;
+import io.locker.internal.credentials.Credentials;
 import org.apache.zookeeper.KeeperException.Code;
 
 /** Turns ZooKeeper's error codes into exceptions that say what is known and what to do. */

@@ -3,11 +3,11 @@ package io.locker.zookeeper;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.locker.api.LockException;
-import io.locker.internal.CertificateExaminer;
-import io.locker.internal.HostAddress;
-import io.locker.internal.PasswordSource;
-import io.locker.internal.SeparateServers;
-import io.locker.internal.SilentHosts;
+import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.hosts.HostAddress;
+import io.locker.internal.hosts.SeparateServers;
+import io.locker.internal.hosts.SilentHosts;
+import io.locker.internal.tls.CertificateExaminer;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;

@@ -1,7 +1,7 @@
 package io.locker.zookeeper;
 
 import io.locker.api.LockException;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.setup.NotSetUp;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.apache.zookeeper.KeeperException.Code;

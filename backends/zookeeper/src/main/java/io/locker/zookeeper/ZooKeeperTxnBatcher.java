@@ -2,7 +2,7 @@ package io.locker.zookeeper;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.RevisionCatchUp;
+import io.locker.internal.store.RevisionCatchUp;
 import io.locker.spi.TimeSource;
 import io.locker.zookeeper.ZooKeeperConnection.Reply;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package io.locker.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.internal.AddressRotation;
+import io.locker.internal.hosts.AddressRotation;
 import io.locker.spi.BackendUri;
 import java.time.Duration;
 import java.util.stream.Collectors;

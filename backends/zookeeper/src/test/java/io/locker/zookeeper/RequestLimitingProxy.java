@@ -1,6 +1,6 @@
 package io.locker.zookeeper;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package io.locker.zookeeper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.internal.Credentials;
+import io.locker.internal.credentials.Credentials;
 import io.locker.spi.BackendUri;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

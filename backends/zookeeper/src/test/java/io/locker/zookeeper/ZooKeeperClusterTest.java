@@ -5,7 +5,7 @@ import io.locker.testkit.StoreSubject;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
-import io.locker.testkit.server.TestCluster;
+import io.locker.testsupport.server.TestCluster;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;

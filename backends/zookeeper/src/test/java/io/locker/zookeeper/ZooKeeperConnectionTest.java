@@ -1,7 +1,7 @@
 package io.locker.zookeeper;
 
 import io.locker.spi.StoreBackend;
-import io.locker.testkit.StoreConnectionContract;
+import io.locker.testsupport.StoreConnectionContract;
 import org.junit.jupiter.api.Tag;
 
 @Tag("ci")

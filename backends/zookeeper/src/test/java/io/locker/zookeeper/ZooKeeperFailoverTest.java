@@ -1,7 +1,7 @@
 package io.locker.zookeeper;
 
-import io.locker.testkit.StoreFailoverContract;
-import io.locker.testkit.server.TestCluster;
+import io.locker.testsupport.StoreFailoverContract;
+import io.locker.testsupport.server.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 

@@ -1,12 +1,12 @@
 package io.locker.zookeeper;
 
-import io.locker.testkit.outage.OutageCluster;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.outage.PasswordLogin;
-import io.locker.testkit.outage.ReplicatedServer;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.ZooKeeperLaunchConfig;
+import io.locker.testsupport.outage.OutageCluster;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.outage.ReplicatedServer;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;

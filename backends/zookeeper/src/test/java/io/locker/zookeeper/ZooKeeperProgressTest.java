@@ -1,8 +1,8 @@
 package io.locker.zookeeper;
 
-import io.locker.testkit.progress.NetworkProgressContract;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.ZooKeeperLaunchConfig;
+import io.locker.testsupport.progress.NetworkProgressContract;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

@@ -1,9 +1,9 @@
 package io.locker.benchmarks.cluster;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

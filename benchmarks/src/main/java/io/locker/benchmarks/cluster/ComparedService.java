@@ -1,9 +1,9 @@
 package io.locker.benchmarks.cluster;
 
-import io.locker.testkit.server.EtcdLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServers;
-import io.locker.testkit.server.ZooKeeperLaunchConfig;
+import io.locker.testsupport.server.EtcdLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServers;
+import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

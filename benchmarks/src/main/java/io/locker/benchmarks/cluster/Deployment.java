@@ -3,7 +3,7 @@ package io.locker.benchmarks.cluster;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package io.locker.benchmarks.cluster;
 
 import io.locker.benchmarks.cluster.ComparedService.Ports;
 import io.locker.remote.ClusterAdminClient;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.FaultProxy.Direction;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.FaultProxy.Direction;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

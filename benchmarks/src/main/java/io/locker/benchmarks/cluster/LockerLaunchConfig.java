@@ -4,7 +4,7 @@ import io.locker.benchmarks.cluster.ComparedService.Ports;
 import io.locker.remote.ClusterAdminClient;
 import io.locker.remote.ClusterAdminClient.View;
 import io.locker.server.command.ServerMain;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

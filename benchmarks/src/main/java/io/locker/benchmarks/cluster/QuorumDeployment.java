@@ -1,8 +1,8 @@
 package io.locker.benchmarks.cluster;
 
-import io.locker.testkit.server.EtcdLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.ZooKeeperLaunchConfig;
+import io.locker.testsupport.server.EtcdLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import java.util.List;
 import java.util.function.Predicate;
 

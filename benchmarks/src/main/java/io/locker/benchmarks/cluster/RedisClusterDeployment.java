@@ -3,8 +3,8 @@ package io.locker.benchmarks.cluster;
 import static io.locker.benchmarks.cluster.TextRequest.redis;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.locker.benchmarks.cluster;
 
-import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.server.RedisLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

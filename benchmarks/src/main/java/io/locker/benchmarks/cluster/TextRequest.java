@@ -2,7 +2,7 @@ package io.locker.benchmarks.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.server.TestServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

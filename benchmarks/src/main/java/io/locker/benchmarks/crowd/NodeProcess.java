@@ -2,7 +2,7 @@ package io.locker.benchmarks.crowd;
 
 import io.locker.benchmarks.lab.ChildProcess;
 import io.locker.server.NodeAddress;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.locker.benchmarks.cluster.Deployment;
 import io.locker.benchmarks.cluster.LockerDeployment;
 import io.locker.benchmarks.faults.Fault.Target;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.server.TestServer;
 import java.time.Duration;
 import java.util.Comparator;
 

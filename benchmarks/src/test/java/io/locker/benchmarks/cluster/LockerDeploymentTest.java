@@ -3,7 +3,7 @@ package io.locker.benchmarks.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.server.TestServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

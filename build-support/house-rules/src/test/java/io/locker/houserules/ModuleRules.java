@@ -39,6 +39,7 @@ final class ModuleRules {
             "remote",
             "wire",
             "testkit",
+            "testsupport",
             "benchmarks");
 
     private final String root;

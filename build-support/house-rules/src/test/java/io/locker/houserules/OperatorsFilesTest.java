@@ -3,8 +3,8 @@ package io.locker.houserules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.FileTree;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.FileTree;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.locker.houserules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.DynaliteLaunchConfig;
-import io.locker.testkit.server.Programs;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.DynaliteLaunchConfig;
+import io.locker.testsupport.server.Programs;
+import io.locker.testsupport.server.TestServers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.locker.houserules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

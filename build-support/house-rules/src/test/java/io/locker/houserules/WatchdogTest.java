@@ -3,7 +3,7 @@ package io.locker.houserules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.Programs;
+import io.locker.testsupport.server.Programs;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.Terminal;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.setup.NotSetUp;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;

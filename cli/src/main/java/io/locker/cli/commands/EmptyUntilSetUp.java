@@ -4,7 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.FencingToken;
 import io.locker.api.LockName;
 import io.locker.api.LockStatus;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.setup.NotSetUp;
 import io.locker.ui.model.LockSource;
 import java.util.List;
 import java.util.function.Supplier;

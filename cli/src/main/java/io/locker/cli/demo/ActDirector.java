@@ -6,7 +6,7 @@ import io.locker.api.Release;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
-import io.locker.internal.Futures;
+import io.locker.internal.concurrent.Futures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.locker.api.FencingToken;
 import io.locker.cli.demo.DemoEvent.Facts;
 import io.locker.cli.demo.DemoEvent.Kind;
 import io.locker.cli.support.CommandException;
-import io.locker.internal.UserFile;
+import io.locker.internal.text.UserFile;
 import io.locker.ui.text.JsonObject;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -4,7 +4,7 @@ import io.locker.cli.demo.DemoEvent.Facts;
 import io.locker.cli.demo.DemoEvent.Kind;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;

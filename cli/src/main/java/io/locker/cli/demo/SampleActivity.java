@@ -11,7 +11,7 @@ import io.locker.api.ShardListener;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Terminal;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.locker.cli.demo;
 import io.locker.cli.demo.DemoEvent.Kind;
 import io.locker.cli.demo.SvgWriter.Anchor;
 import io.locker.cli.demo.SvgWriter.Point;
-import io.locker.internal.ResourceText;
+import io.locker.internal.text.ResourceText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -6,7 +6,7 @@ import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.FailureReporter;
 import io.locker.cli.support.WaitAndRetryPolicy;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.setup.NotSetUp;
 import io.locker.spi.BackendUri;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup;

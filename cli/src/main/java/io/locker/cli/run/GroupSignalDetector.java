@@ -1,7 +1,7 @@
 package io.locker.cli.run;
 
 import io.locker.cli.run.RunEvent.Signalled;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;

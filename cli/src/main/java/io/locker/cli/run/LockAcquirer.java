@@ -15,7 +15,7 @@ import io.locker.cli.run.RunOptions.Claim;
 import io.locker.cli.support.CliLockerFactory;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.WaitAndRetryPolicy;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.ui.jobs.RunPurpose;
 import java.time.Duration;
 import java.util.Objects;

@@ -2,7 +2,7 @@ package io.locker.cli.run;
 
 import com.sun.management.GarbageCollectionNotificationInfo;
 import io.locker.cli.run.RunEvent.Signalled;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Queue;

@@ -3,7 +3,7 @@ package io.locker.cli.run;
 import io.locker.cli.run.RunEvent.Signalled;
 import io.locker.cli.support.CommandException;
 import io.locker.cli.support.ExitCode;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;

@@ -1,8 +1,8 @@
 package io.locker.cli.support;
 
-import io.locker.internal.BackendProviderLookup;
-import io.locker.internal.Dependencies;
-import io.locker.internal.LinkageExplainingProvider;
+import io.locker.internal.provider.BackendProviderLookup;
+import io.locker.internal.provider.Dependencies;
+import io.locker.internal.provider.LinkageExplainingProvider;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
 import java.sql.Driver;

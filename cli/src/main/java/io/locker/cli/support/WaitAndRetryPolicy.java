@@ -3,7 +3,7 @@ package io.locker.cli.support;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

@@ -7,7 +7,7 @@ import io.locker.cli.run.RunCommand;
 import io.locker.cli.support.FailureReporter;
 import io.locker.cli.support.QuietLogs;
 import io.locker.cli.support.Terminal;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,8 +1,8 @@
 package io.locker.cli.faults;
 
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.nio.file.Path;
 import java.util.Deque;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.locker.LockerOptions;
 import io.locker.cli.faults.CloudIsolation;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.Programs;
+import io.locker.testsupport.server.Programs;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;

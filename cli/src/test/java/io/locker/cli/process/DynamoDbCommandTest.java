@@ -1,7 +1,7 @@
 package io.locker.cli.process;
 
-import io.locker.testkit.server.DynaliteLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.DynaliteLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 

@@ -1,7 +1,7 @@
 package io.locker.cli.process;
 
-import io.locker.testkit.server.EtcdLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.EtcdLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;

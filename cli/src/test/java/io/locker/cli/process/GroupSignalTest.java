@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.testkit.Await;
 import io.locker.testkit.Signals;
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.Programs;
+import io.locker.testsupport.server.Programs;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;

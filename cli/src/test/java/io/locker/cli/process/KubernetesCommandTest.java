@@ -1,8 +1,8 @@
 package io.locker.cli.process;
 
 import io.locker.spi.BackendUri;
-import io.locker.testkit.server.KubernetesLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.KubernetesLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

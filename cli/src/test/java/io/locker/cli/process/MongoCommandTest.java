@@ -2,8 +2,8 @@ package io.locker.cli.process;
 
 import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoClients;
-import io.locker.testkit.server.MongoLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.MongoLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import java.util.List;
 import java.util.UUID;
 import org.bson.Document;

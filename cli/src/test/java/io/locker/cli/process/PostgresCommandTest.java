@@ -3,9 +3,9 @@ package io.locker.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

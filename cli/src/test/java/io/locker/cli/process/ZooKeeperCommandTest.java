@@ -3,8 +3,8 @@ package io.locker.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.TestServers;
-import io.locker.testkit.server.ZooKeeperLaunchConfig;
+import io.locker.testsupport.server.TestServers;
+import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import java.io.IOException;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;

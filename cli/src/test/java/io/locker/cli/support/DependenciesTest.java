@@ -2,7 +2,7 @@ package io.locker.cli.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.internal.Dependencies;
+import io.locker.internal.provider.Dependencies;
 import io.locker.spi.BackendProvider;
 import java.util.HashSet;
 import java.util.ServiceLoader;

@@ -1,6 +1,6 @@
 package io.locker.guards.jdbc;
 
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlProduct;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;

@@ -6,7 +6,7 @@ import io.locker.api.MergePoint;
 import io.locker.api.MergedOperation;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.guards.Offer;
-import io.locker.internal.SqlFailure;
+import io.locker.internal.sql.SqlFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.guards.TokenStore;
-import io.locker.internal.SqlFailure;
+import io.locker.internal.sql.SqlFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

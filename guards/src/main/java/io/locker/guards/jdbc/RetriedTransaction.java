@@ -1,7 +1,7 @@
 package io.locker.guards.jdbc;
 
 import io.locker.api.Hold;
-import io.locker.internal.SqlFailure;
+import io.locker.internal.sql.SqlFailure;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.ExecutionException;

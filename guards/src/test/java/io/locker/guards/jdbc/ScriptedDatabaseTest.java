@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
-import io.locker.internal.SqlFailure;
+import io.locker.internal.sql.SqlFailure;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;

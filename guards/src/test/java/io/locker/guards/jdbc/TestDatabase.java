@@ -1,9 +1,9 @@
 package io.locker.guards.jdbc;
 
-import io.locker.testkit.server.MariaDbLaunchConfig;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.TestDataSources;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.TestDataSources;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

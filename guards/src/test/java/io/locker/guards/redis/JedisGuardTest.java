@@ -1,8 +1,8 @@
 package io.locker.guards.redis;
 
 import io.locker.guards.redis.RedisGuard.Scripts;
-import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.RedisLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import redis.clients.jedis.RedisClient;

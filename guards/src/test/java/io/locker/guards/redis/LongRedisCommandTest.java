@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
-import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.RedisLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

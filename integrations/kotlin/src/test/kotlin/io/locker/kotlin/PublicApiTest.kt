@@ -1,6 +1,6 @@
 package io.locker.kotlin
 
-import io.locker.testkit.compatibility.ApiContract
+import io.locker.testsupport.compatibility.ApiContract
 
 /** Checks the API of this module against `api.txt`. */
 class PublicApiTest : ApiContract() {

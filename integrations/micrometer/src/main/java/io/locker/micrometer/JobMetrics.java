@@ -5,7 +5,7 @@ import io.locker.api.JobInfo;
 import io.locker.api.JobState;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;

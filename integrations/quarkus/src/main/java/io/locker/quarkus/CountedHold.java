@@ -5,7 +5,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.NotPermittedException;
 import io.locker.api.Release;
-import io.locker.internal.ForwardingHold;
+import io.locker.internal.holding.ForwardingHold;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -4,7 +4,7 @@ import io.locker.Locker;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
-import io.locker.internal.LossCheck;
+import io.locker.internal.holding.LossCheck;
 import jakarta.annotation.Priority;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;

@@ -1,7 +1,7 @@
 package io.locker.quarkus;
 
 import io.locker.Locker;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import jakarta.inject.Provider;
 import java.lang.System.Logger.Level;

@@ -4,8 +4,8 @@ import static java.time.Duration.ofMinutes;
 
 import io.locker.Locker;
 import io.locker.LockerOptions;
-import io.locker.testkit.server.KubernetesLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.KubernetesLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 

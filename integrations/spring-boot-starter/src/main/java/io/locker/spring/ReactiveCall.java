@@ -2,7 +2,7 @@ package io.locker.spring;
 
 import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
-import io.locker.internal.LossCheck;
+import io.locker.internal.holding.LossCheck;
 import io.micrometer.observation.Observation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -8,7 +8,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.LockTimeoutException;
 import io.locker.guards.StaleTokenException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.test.TestLocker;
 import io.locker.testkit.Await;
 import java.time.Duration;

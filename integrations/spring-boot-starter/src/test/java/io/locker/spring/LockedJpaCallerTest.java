@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spring.JpaModel.Basket;
 import io.locker.spring.JpaModel.Customer;
 import io.locker.spring.JpaModel.Item;

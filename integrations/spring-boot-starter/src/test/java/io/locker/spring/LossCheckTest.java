@@ -7,7 +7,7 @@ import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
 import io.locker.api.Loss;
-import io.locker.internal.LossCheck;
+import io.locker.internal.holding.LossCheck;
 import io.locker.memory.MemoryBackendProvider;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;

@@ -1,6 +1,6 @@
 package io.locker.spring;
 
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.api.ClaimObserver;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.testkit.Await;
 import java.sql.SQLTransientConnectionException;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,6 @@
 package io.locker.springintegration;
 
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 import java.util.List;
 
 /** Checks the API of this module against {@code api.txt}. */

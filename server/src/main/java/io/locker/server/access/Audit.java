@@ -1,6 +1,6 @@
 package io.locker.server.access;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Grant;

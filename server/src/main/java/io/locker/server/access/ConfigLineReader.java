@@ -1,6 +1,6 @@
 package io.locker.server.access;
 
-import io.locker.internal.UserFile;
+import io.locker.internal.text.UserFile;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.locker.server.access;
 
 import io.locker.api.LockName;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.engine.TableObserver;
 import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Command;

@@ -1,6 +1,6 @@
 package io.locker.server.access;
 
-import io.locker.internal.UserFile;
+import io.locker.internal.text.UserFile;
 import io.locker.server.groups.GroupCache;
 import io.locker.server.groups.GroupDirectorySettings;
 import io.locker.server.tls.WatchedFiles;

@@ -1,7 +1,7 @@
 package io.locker.server.command;
 
 import io.locker.api.LockException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.LockerServer;
 import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;

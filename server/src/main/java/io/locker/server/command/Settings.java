@@ -1,7 +1,7 @@
 package io.locker.server.command;
 
 import io.locker.api.DurationText;
-import io.locker.internal.BooleanText;
+import io.locker.internal.text.BooleanText;
 import io.locker.server.access.ConfigLineReader;
 import io.locker.spi.DurationParser;
 import io.locker.spi.NearestName;

@@ -1,6 +1,6 @@
 package io.locker.server.command;
 
-import io.locker.internal.UserFile;
+import io.locker.internal.text.UserFile;
 import io.locker.server.access.ConfigLineReader;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.locker.server.engine;
 
 import io.locker.api.LockName;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.server.log.LogStatus;

@@ -1,6 +1,6 @@
 package io.locker.server.groups;
 
-import io.locker.internal.BooleanText;
+import io.locker.internal.text.BooleanText;
 import io.locker.nis.rpc.NisAddress;
 import io.locker.spi.BackendUri;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.locker.server.groups;
 
-import io.locker.internal.PasswordFile;
-import io.locker.internal.Pem;
-import io.locker.internal.TlsContexts;
-import io.locker.internal.UserFile;
+import io.locker.internal.credentials.PasswordFile;
+import io.locker.internal.text.UserFile;
+import io.locker.internal.tls.Pem;
+import io.locker.internal.tls.TlsContexts;
 import io.locker.server.tls.ListenRules;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;

@@ -16,7 +16,7 @@ import io.grpc.protobuf.services.ProtoReflectionServiceV1;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.access.ClientAuthenticator;
 import io.locker.server.engine.ConnectionAcceptor;
 import io.locker.server.engine.NodeAdministration;

@@ -1,7 +1,7 @@
 package io.locker.server.http;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.http.request.ApiRequestParser;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;

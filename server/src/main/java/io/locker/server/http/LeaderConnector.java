@@ -1,6 +1,6 @@
 package io.locker.server.http;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.tls.ReloadingTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;

@@ -3,7 +3,7 @@ package io.locker.server.http;
 import io.locker.api.FencingToken;
 import io.locker.api.LockName;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.access.ClientAuthenticator;
 import io.locker.server.access.Credentials;
 import io.locker.server.access.NotAuthenticatedException;

@@ -1,6 +1,6 @@
 package io.locker.server.raft;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.server.log.LogException;
 import io.locker.server.tls.ListenRules;
 import io.locker.spi.TimeSource;

@@ -1,6 +1,6 @@
 package io.locker.server.tls;
 
-import io.locker.internal.TlsContexts;
+import io.locker.internal.tls.TlsContexts;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateParsingException;

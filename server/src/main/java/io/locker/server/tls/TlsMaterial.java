@@ -1,6 +1,6 @@
 package io.locker.server.tls;
 
-import io.locker.internal.Pem;
+import io.locker.internal.tls.Pem;
 import java.security.PrivateKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;

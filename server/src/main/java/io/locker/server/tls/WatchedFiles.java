@@ -1,7 +1,7 @@
 package io.locker.server.tls;
 
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.UserFile;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.text.UserFile;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;

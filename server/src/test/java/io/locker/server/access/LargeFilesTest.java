@@ -2,8 +2,8 @@ package io.locker.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.internal.PasswordFile;
-import io.locker.internal.UserFile;
+import io.locker.internal.credentials.PasswordFile;
+import io.locker.internal.text.UserFile;
 import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.io.StringReader;

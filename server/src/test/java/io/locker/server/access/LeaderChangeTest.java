@@ -10,7 +10,7 @@ import io.locker.statemachine.ClaimId;
 import io.locker.statemachine.Command;
 import io.locker.statemachine.Reply;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.locker.server.raft.RaftReplicatedLog;
 import io.locker.server.raft.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import io.locker.wire.FileChecksumTrailer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

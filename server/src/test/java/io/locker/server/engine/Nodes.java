@@ -7,7 +7,7 @@ import io.locker.server.raft.RaftReplicatedLog;
 import io.locker.server.raft.RaftSettings;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

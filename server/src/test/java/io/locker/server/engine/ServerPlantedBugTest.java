@@ -1,21 +1,21 @@
 package io.locker.server.engine;
 
 import static io.locker.server.engine.SimulatedServerKind.SERVER;
-import static io.locker.testkit.sim.world.CheckedProperty.EXCLUSION;
-import static io.locker.testkit.sim.world.CheckedProperty.FENCE;
-import static io.locker.testkit.sim.world.CheckedProperty.FIFO;
-import static io.locker.testkit.sim.world.CheckedProperty.LIVENESS;
-import static io.locker.testkit.sim.world.CheckedProperty.LOSS_IS_TOLD;
-import static io.locker.testkit.sim.world.CheckedProperty.MERGED;
-import static io.locker.testkit.sim.world.CheckedProperty.NOTHING_LEFT;
-import static io.locker.testkit.sim.world.CheckedProperty.REPLICAS;
-import static io.locker.testkit.sim.world.CheckedProperty.TICKETS;
-import static io.locker.testkit.sim.world.CheckedProperty.TOKEN_ORDER;
+import static io.locker.testsupport.sim.world.CheckedProperty.EXCLUSION;
+import static io.locker.testsupport.sim.world.CheckedProperty.FENCE;
+import static io.locker.testsupport.sim.world.CheckedProperty.FIFO;
+import static io.locker.testsupport.sim.world.CheckedProperty.LIVENESS;
+import static io.locker.testsupport.sim.world.CheckedProperty.LOSS_IS_TOLD;
+import static io.locker.testsupport.sim.world.CheckedProperty.MERGED;
+import static io.locker.testsupport.sim.world.CheckedProperty.NOTHING_LEFT;
+import static io.locker.testsupport.sim.world.CheckedProperty.REPLICAS;
+import static io.locker.testsupport.sim.world.CheckedProperty.TICKETS;
+import static io.locker.testsupport.sim.world.CheckedProperty.TOKEN_ORDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.testkit.sim.PlantedBugSearch;
-import io.locker.testkit.sim.world.CheckedProperty;
-import io.locker.testkit.sim.world.PlantedBug;
+import io.locker.testsupport.sim.PlantedBugSearch;
+import io.locker.testsupport.sim.world.CheckedProperty;
+import io.locker.testsupport.sim.world.PlantedBug;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

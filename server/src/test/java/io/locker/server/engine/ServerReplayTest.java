@@ -1,7 +1,7 @@
 package io.locker.server.engine;
 
-import io.locker.testkit.sim.Simulation;
-import io.locker.testkit.sim.SimulationReplay;
+import io.locker.testsupport.sim.Simulation;
+import io.locker.testsupport.sim.SimulationReplay;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 

@@ -4,11 +4,11 @@ import static io.locker.server.engine.SimulatedServerKind.SERVER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.DetectsKnownFault;
-import io.locker.testkit.Repetitions;
-import io.locker.testkit.sim.Simulation;
-import io.locker.testkit.sim.SimulationBatch;
-import io.locker.testkit.sim.SimulationBatch.Tally;
-import io.locker.testkit.sim.world.PlantedBug;
+import io.locker.testsupport.Repetitions;
+import io.locker.testsupport.sim.Simulation;
+import io.locker.testsupport.sim.SimulationBatch;
+import io.locker.testsupport.sim.SimulationBatch.Tally;
+import io.locker.testsupport.sim.world.PlantedBug;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

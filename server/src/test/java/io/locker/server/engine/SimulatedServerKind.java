@@ -1,9 +1,9 @@
 package io.locker.server.engine;
 
-import io.locker.testkit.sim.SimulatedBackendKind;
-import io.locker.testkit.sim.table.ServiceWorld;
-import io.locker.testkit.sim.world.PlantedBug;
-import io.locker.testkit.sim.world.SimulatedWorld;
+import io.locker.testsupport.sim.SimulatedBackendKind;
+import io.locker.testsupport.sim.table.ServiceWorld;
+import io.locker.testsupport.sim.world.PlantedBug;
+import io.locker.testsupport.sim.world.SimulatedWorld;
 import java.util.Set;
 
 /** The kind of simulated backend in which clients use the lock server. */

@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.LdapLaunchConfig;
-import io.locker.testkit.server.Programs;
-import io.locker.testkit.server.TestCertificate;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.LdapLaunchConfig;
+import io.locker.testsupport.server.Programs;
+import io.locker.testsupport.server.TestCertificate;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -9,7 +9,7 @@ import io.locker.server.ServerConfig;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.http.request.AllowedHosts;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

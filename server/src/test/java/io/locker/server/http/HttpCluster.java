@@ -5,7 +5,7 @@ import io.locker.server.access.ClientAuthenticator;
 import io.locker.server.engine.Nodes;
 import io.locker.server.engine.ServerEngine;
 import io.locker.spi.TimeSource;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import io.netty.util.concurrent.EventExecutor;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package io.locker.server.http;
 
-import static io.locker.testkit.sim.world.EventScheduler.MILLI;
-import static io.locker.testkit.sim.world.EventScheduler.SECOND;
+import static io.locker.testsupport.sim.world.EventScheduler.MILLI;
+import static io.locker.testsupport.sim.world.EventScheduler.SECOND;
 
 import io.locker.api.LockName;
 import io.locker.server.http.request.ApiRequest;
@@ -12,8 +12,8 @@ import io.locker.server.http.request.Response;
 import io.locker.statemachine.ClaimOrigin;
 import io.locker.statemachine.Demand;
 import io.locker.tableclient.ServiceMessageTranslator;
-import io.locker.testkit.sim.world.EventScheduler;
-import io.locker.testkit.sim.world.SeededRandom;
+import io.locker.testsupport.sim.world.EventScheduler;
+import io.locker.testsupport.sim.world.SeededRandom;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

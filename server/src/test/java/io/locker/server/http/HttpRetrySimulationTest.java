@@ -3,7 +3,7 @@ package io.locker.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.http.HttpRetrySimulation.Bug;
-import io.locker.testkit.Repetitions;
+import io.locker.testsupport.Repetitions;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,7 +8,7 @@ import io.locker.server.ServerConfig;
 import io.locker.server.remote.TestCluster;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.Programs;
+import io.locker.testsupport.server.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,7 +15,7 @@ import io.locker.testkit.Await;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess;
 import io.locker.testkit.resource.MemoryFencedResource;
-import io.locker.testkit.server.Programs;
+import io.locker.testsupport.server.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

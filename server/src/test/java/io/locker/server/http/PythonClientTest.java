@@ -6,7 +6,7 @@ import io.locker.server.http.HttpClients.Answer;
 import io.locker.server.http.HttpClients.Client;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.Programs;
+import io.locker.testsupport.server.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.locker.server.http;
 
-import io.locker.testkit.sim.world.EventScheduler;
-import io.locker.testkit.sim.world.SeededRandom;
+import io.locker.testsupport.sim.world.EventScheduler;
+import io.locker.testsupport.sim.world.SeededRandom;
 import io.netty.util.concurrent.AbstractEventExecutor;
 import io.netty.util.concurrent.DefaultPromise;
 import io.netty.util.concurrent.Future;

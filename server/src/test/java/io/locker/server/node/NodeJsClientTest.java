@@ -16,7 +16,7 @@ import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;
 import io.locker.testkit.check.MutualExclusion;
 import io.locker.testkit.check.ResourceAccess;
-import io.locker.testkit.server.FaultProxy;
+import io.locker.testsupport.server.FaultProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.locker.server.process;
 import io.locker.server.NodeAddress;
 import io.locker.server.command.ServerMain;
 import io.locker.testkit.ChildJvm;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.OneAtATime;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.server.TestServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.locker.server.OneAtATime;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.server.TestServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.locker.server.process;
 
-import io.locker.testkit.progress.NetworkProgressContract;
-import io.locker.testkit.server.LockerNodeLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.progress.NetworkProgressContract;
+import io.locker.testsupport.server.LockerNodeLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

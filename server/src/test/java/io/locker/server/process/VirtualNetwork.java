@@ -3,7 +3,7 @@ package io.locker.server.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.Programs;
+import io.locker.testsupport.server.Programs;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.server.raft.LostDiskSimulation.Bug;
 import io.locker.testkit.DetectsKnownFault;
-import io.locker.testkit.Repetitions;
+import io.locker.testsupport.Repetitions;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.locker.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;

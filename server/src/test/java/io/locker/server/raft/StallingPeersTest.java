@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.locker.server.log.LogStatus;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.TestServers;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

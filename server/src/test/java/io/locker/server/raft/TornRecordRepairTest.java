@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.server.log.LogException;
 import io.locker.server.log.LogStateMachine;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;

@@ -18,7 +18,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Event;
 import io.locker.statemachine.Reply;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.FaultProxy;
+import io.locker.testsupport.server.FaultProxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.locker.server.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.internal.TlsContexts;
+import io.locker.internal.tls.TlsContexts;
 import io.locker.server.SecurityConfig;
 import io.locker.server.access.AccessFiles;
 import io.locker.server.access.AuthenticationTokens;

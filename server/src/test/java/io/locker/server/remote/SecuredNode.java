@@ -10,7 +10,7 @@ import io.locker.server.access.Principal;
 import io.locker.server.engine.ServerStatus;
 import io.locker.server.tls.ClientAuth;
 import io.locker.testkit.Await;
-import io.locker.testkit.outage.PasswordLogin;
+import io.locker.testsupport.outage.PasswordLogin;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.locker.server.SecurityConfig;
 import io.locker.server.ServerConfig;
 import io.locker.server.engine.ServerStatus;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

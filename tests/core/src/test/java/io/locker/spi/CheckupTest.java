@@ -2,10 +2,10 @@ package io.locker.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.internal.Pem;
+import io.locker.internal.tls.Pem;
 import io.locker.spi.Checkup.Result;
 import io.locker.spi.Checkup.Status;
-import io.locker.testkit.server.TestCertificate;
+import io.locker.testsupport.server.TestCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.spi.TimeSource;
 import io.locker.spi.VersionedStore;
-import io.locker.testkit.versioned.MemoryVersionedServer;
-import io.locker.testkit.versioned.MemoryVersionedServer.Feature;
+import io.locker.testsupport.versioned.MemoryVersionedServer;
+import io.locker.testsupport.versioned.MemoryVersionedServer.Feature;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.RepeatedTest;

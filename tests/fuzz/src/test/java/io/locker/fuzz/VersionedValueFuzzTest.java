@@ -10,7 +10,7 @@ import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.VersionedStore.Item;
-import io.locker.testkit.versioned.MemoryVersionedServer;
+import io.locker.testsupport.versioned.MemoryVersionedServer;
 import io.locker.versioned.VersionedBackend;
 import java.time.Duration;
 import java.util.Map;

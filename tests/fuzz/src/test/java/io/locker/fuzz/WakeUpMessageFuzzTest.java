@@ -1,7 +1,7 @@
 package io.locker.fuzz;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.locker.internal.WakeUpMessage;
+import io.locker.internal.store.WakeUpMessage;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

@@ -3,7 +3,7 @@ package io.locker.nis;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.locker.api.LockName;
 import io.locker.fuzz.RefusalChecks;
-import io.locker.internal.StalledHeartbeatDetector;
+import io.locker.internal.store.StalledHeartbeatDetector;
 import io.locker.memory.VirtualTime;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.locker.testkit;
 
-import io.locker.testkit.compatibility.ApiContract;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.LogLockSubject;
@@ -8,6 +7,7 @@ import io.locker.testkit.contract.RunsReducedContract;
 import io.locker.testkit.contract.ServiceLockSubject;
 import io.locker.testkit.contract.StoreLockSubject;
 import io.locker.testkit.contract.VersionedLockSubject;
+import io.locker.testsupport.compatibility.ApiContract;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.locker.ui.model;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.List;

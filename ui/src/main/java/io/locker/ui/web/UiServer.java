@@ -5,7 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.locker.api.FencingToken;
 import io.locker.api.LockName;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.ui.model.ClusterMonitor;
 import io.locker.ui.model.LockSource;
 import io.locker.ui.model.Monitor;

@@ -1,7 +1,7 @@
 package io.locker.ui.browser;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.server.Programs;
+import io.locker.testsupport.server.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import io.locker.jobs.JobHistory;
 import io.locker.jobs.JobRun;
 import io.locker.jobs.JobSchedule;
 import io.locker.jobs.JobStart;
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

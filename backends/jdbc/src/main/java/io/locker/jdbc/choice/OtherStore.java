@@ -1,7 +1,7 @@
 package io.locker.jdbc.choice;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlProduct;
 import java.util.function.Function;
 import java.util.function.Supplier;
 

@@ -1,6 +1,6 @@
 package io.locker.jdbc.choice;
 
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlProduct;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,9 +1,9 @@
 package io.locker.jdbc.choice;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.SqlFailure;
-import io.locker.internal.SqlProduct;
-import io.locker.internal.SqlProduct.Lookalike;
+import io.locker.internal.sql.SqlFailure;
+import io.locker.internal.sql.SqlProduct;
+import io.locker.internal.sql.SqlProduct.Lookalike;
 import io.locker.jdbc.choice.StoreCatalog.Table;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.SchemaRepair.Policy;

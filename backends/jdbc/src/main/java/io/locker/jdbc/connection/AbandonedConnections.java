@@ -1,6 +1,6 @@
 package io.locker.jdbc.connection;
 
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;

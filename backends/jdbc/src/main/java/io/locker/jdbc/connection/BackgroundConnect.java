@@ -1,6 +1,6 @@
 package io.locker.jdbc.connection;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.locker.jdbc.connection;
 
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.Uninterruptibly;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.jdbc.connection.ConnectionOpener.Opened;
 import io.locker.spi.TimeSource;
 import java.sql.Connection;

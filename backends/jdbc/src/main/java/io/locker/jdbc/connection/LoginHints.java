@@ -1,6 +1,6 @@
 package io.locker.jdbc.connection;
 
-import io.locker.internal.PasswordSource;
+import io.locker.internal.credentials.PasswordSource;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 

@@ -2,7 +2,7 @@ package io.locker.jdbc.connection;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlProduct;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;

@@ -1,8 +1,8 @@
 package io.locker.jdbc.connection;
 
-import io.locker.internal.Backoff;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.Uninterruptibly;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.internal.failure.Backoff;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;

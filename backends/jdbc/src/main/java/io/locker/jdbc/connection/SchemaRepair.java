@@ -3,7 +3,7 @@ package io.locker.jdbc.connection;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.LogThrottle;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;

@@ -4,7 +4,7 @@ import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.SqlFailure;
+import io.locker.internal.sql.SqlFailure;
 import io.locker.jdbc.connection.RequestRunner.Fault;
 import java.sql.SQLException;
 import java.util.regex.Matcher;

@@ -1,7 +1,7 @@
 package io.locker.jdbc.connection;
 
 import io.locker.api.LockName;
-import io.locker.internal.GroupCommit;
+import io.locker.internal.store.GroupCommit;
 import io.locker.spi.Swap;
 import java.util.Set;
 

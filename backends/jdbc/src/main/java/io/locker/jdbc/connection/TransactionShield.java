@@ -1,7 +1,7 @@
 package io.locker.jdbc.connection;
 
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.Futures;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.concurrent.Futures;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;

@@ -2,8 +2,8 @@ package io.locker.jdbc.connection;
 
 import io.locker.api.LockException;
 import io.locker.api.LockName;
-import io.locker.internal.Backoff;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.failure.Backoff;
 import io.locker.spi.StoreSessions.WakeListener;
 import java.time.Duration;
 import java.util.Map;

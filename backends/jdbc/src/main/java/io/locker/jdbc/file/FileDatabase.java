@@ -1,7 +1,7 @@
 package io.locker.jdbc.file;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.setup.NotSetUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.attribute.BasicFileAttributes;

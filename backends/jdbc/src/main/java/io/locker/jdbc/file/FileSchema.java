@@ -1,6 +1,6 @@
 package io.locker.jdbc.file;
 
-import io.locker.internal.ResourceText;
+import io.locker.internal.text.ResourceText;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.locker.jdbc.file;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.StalledHeartbeatDetector;
+import io.locker.internal.store.StalledHeartbeatDetector;
 import io.locker.jdbc.file.FileDatabase.Durability;
 import io.locker.jdbc.file.FileRecordStore.Drawn;
 import io.locker.spi.StoreSessions;

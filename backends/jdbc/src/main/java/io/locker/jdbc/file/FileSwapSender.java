@@ -1,6 +1,6 @@
 package io.locker.jdbc.file;
 
-import io.locker.internal.GroupCommit;
+import io.locker.internal.store.GroupCommit;
 import io.locker.jdbc.connection.SwapRequest;
 import io.locker.spi.Swap;
 import io.locker.spi.SwapResult;

@@ -2,7 +2,7 @@ package io.locker.jdbc.file;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.jdbc.connection.WakeUpPoller;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreSessions.WakeListener;

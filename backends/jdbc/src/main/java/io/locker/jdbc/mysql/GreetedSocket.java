@@ -1,6 +1,6 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.internal.HostAddress;
+import io.locker.internal.hosts.HostAddress;
 import io.locker.jdbc.connection.Connections;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;

@@ -1,10 +1,10 @@
 package io.locker.jdbc.mysql;
 
 import io.locker.api.LockException;
-import io.locker.internal.Authority;
-import io.locker.internal.Credentials;
-import io.locker.internal.PasswordSource;
-import io.locker.internal.TlsOptions;
+import io.locker.internal.credentials.Authority;
+import io.locker.internal.credentials.Credentials;
+import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;

@@ -6,7 +6,7 @@ import static io.locker.jdbc.mysql.MysqlStatement.text;
 import static io.locker.jdbc.mysql.MysqlStatement.textList;
 
 import io.locker.api.LockName;
-import io.locker.internal.UpgradableSchema;
+import io.locker.internal.setup.UpgradableSchema;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SchemaRepair.Policy;

@@ -1,8 +1,8 @@
 package io.locker.jdbc.mysql;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.NotSetUp;
-import io.locker.internal.PasswordSource;
+import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.setup.NotSetUp;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;

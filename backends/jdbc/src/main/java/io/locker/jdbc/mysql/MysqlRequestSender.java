@@ -1,6 +1,6 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;

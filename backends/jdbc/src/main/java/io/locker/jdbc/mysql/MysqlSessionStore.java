@@ -3,7 +3,7 @@ package io.locker.jdbc.mysql;
 import static io.locker.jdbc.mysql.MysqlStatement.call;
 
 import io.locker.api.LockException;
-import io.locker.internal.LogThrottle;
+import io.locker.internal.failure.LogThrottle;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.spi.StoreSessions;
 import java.lang.System.Logger.Level;

@@ -5,7 +5,7 @@ import static io.locker.jdbc.mysql.MysqlStatement.digits;
 import static io.locker.jdbc.mysql.MysqlStatement.lengthOf;
 
 import io.locker.api.LockException;
-import io.locker.internal.GroupCommit;
+import io.locker.internal.store.GroupCommit;
 import io.locker.jdbc.connection.SwapRequest;
 import io.locker.jdbc.mysql.MysqlStatement.Row;
 import io.locker.spi.LockRecord;

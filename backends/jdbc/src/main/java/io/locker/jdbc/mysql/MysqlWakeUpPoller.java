@@ -3,7 +3,7 @@ package io.locker.jdbc.mysql;
 import static io.locker.jdbc.mysql.MysqlStatement.text;
 
 import io.locker.api.LockName;
-import io.locker.internal.Backoff;
+import io.locker.internal.failure.Backoff;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.WakeUpPoller;
 import io.locker.spi.LockRecord;

@@ -1,6 +1,6 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.internal.TlsOptions;
+import io.locker.internal.tls.TlsOptions;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.locker.jdbc.portable;
 
-import io.locker.internal.Dependencies;
-import io.locker.internal.SqlFailure;
+import io.locker.internal.provider.Dependencies;
+import io.locker.internal.sql.SqlFailure;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.BackgroundConnect;

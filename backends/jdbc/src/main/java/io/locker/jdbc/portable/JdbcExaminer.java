@@ -1,8 +1,8 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.SqlFailure;
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlFailure;
+import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair.Policy;

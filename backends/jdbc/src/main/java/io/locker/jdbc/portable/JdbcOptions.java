@@ -2,7 +2,7 @@ package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.BackgroundConnect;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.DataSourceStrategy;

@@ -1,7 +1,7 @@
 package io.locker.jdbc.portable;
 
-import io.locker.internal.SqlFailure;
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlFailure;
+import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.connection.Connections;
 import io.locker.jdbc.connection.Dialect;
 import java.sql.Connection;

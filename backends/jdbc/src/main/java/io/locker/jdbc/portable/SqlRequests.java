@@ -1,7 +1,7 @@
 package io.locker.jdbc.portable;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.SqlFailure;
+import io.locker.internal.sql.SqlFailure;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.Connections;

@@ -2,8 +2,8 @@ package io.locker.jdbc.portable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.locker.internal.SqlFailure;
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlFailure;
+import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreSurvey;
 import io.locker.jdbc.connection.SchemaRepair;

@@ -1,6 +1,6 @@
 package io.locker.jdbc.postgresql;
 
-import io.locker.internal.TlsOptions;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.BackendUri;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.locker.jdbc.postgresql;
 
-import io.locker.internal.Authority;
-import io.locker.internal.BooleanText;
-import io.locker.internal.PasswordSource;
+import io.locker.internal.credentials.Authority;
+import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.text.BooleanText;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.spi.BackendUri;

@@ -1,7 +1,7 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockName;
-import io.locker.internal.UpgradableSchema;
+import io.locker.internal.setup.UpgradableSchema;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ConnectionSource;
 import io.locker.jdbc.connection.SchemaRepair.Policy;

@@ -1,7 +1,7 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.PasswordSource;
+import io.locker.internal.credentials.PasswordSource;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;

@@ -1,10 +1,10 @@
 package io.locker.jdbc.postgresql;
 
-import io.locker.internal.AddressRotation;
-import io.locker.internal.HostAddress;
-import io.locker.internal.HostRotation;
-import io.locker.internal.HostRotation.Failure;
-import io.locker.internal.SeparateServers;
+import io.locker.internal.hosts.AddressRotation;
+import io.locker.internal.hosts.HostAddress;
+import io.locker.internal.hosts.HostRotation;
+import io.locker.internal.hosts.HostRotation.Failure;
+import io.locker.internal.hosts.SeparateServers;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.connection.ConnectionOpener;
 import io.locker.jdbc.connection.ConnectionPool;

@@ -2,9 +2,9 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.CertificateExaminer;
-import io.locker.internal.PasswordSource;
-import io.locker.internal.SilentHosts;
+import io.locker.internal.credentials.PasswordSource;
+import io.locker.internal.hosts.SilentHosts;
+import io.locker.internal.tls.CertificateExaminer;
 import io.locker.jdbc.choice.SqlStoreProvider;
 import io.locker.jdbc.choice.SqlTarget;
 import io.locker.jdbc.choice.StoreKind;

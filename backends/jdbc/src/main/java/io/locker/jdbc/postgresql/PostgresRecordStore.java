@@ -1,7 +1,7 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockName;
-import io.locker.internal.GroupCommit;
+import io.locker.internal.store.GroupCommit;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.SwapRequest;
 import io.locker.jdbc.postgresql.PostgresRequestSender.Request;

@@ -2,10 +2,10 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.NotSetUp;
-import io.locker.internal.ResourceText;
-import io.locker.internal.SqlProduct;
-import io.locker.internal.UpgradableSchema;
+import io.locker.internal.setup.NotSetUp;
+import io.locker.internal.setup.UpgradableSchema;
+import io.locker.internal.sql.SqlProduct;
+import io.locker.internal.text.ResourceText;
 import io.locker.jdbc.choice.FirstTable;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.choice.StoreSurvey;

@@ -2,7 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockException;
 import io.locker.api.LockName;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.spi.StoreSessions;
 import io.locker.spi.UncontendedRelease;

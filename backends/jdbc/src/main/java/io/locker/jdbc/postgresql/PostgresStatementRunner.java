@@ -1,6 +1,6 @@
 package io.locker.jdbc.postgresql;
 
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.StoreSurvey;
 import java.sql.Array;
 import java.sql.Connection;

@@ -2,9 +2,9 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.api.LockException;
 import io.locker.api.LockName;
-import io.locker.internal.Backoff;
-import io.locker.internal.DaemonThreads;
-import io.locker.internal.WakeUpMessage;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.internal.failure.Backoff;
+import io.locker.internal.store.WakeUpMessage;
 import io.locker.jdbc.connection.ConnectionSource.BorrowedConnection;
 import io.locker.jdbc.connection.TransactionShield;
 import io.locker.spi.LockRecord;

@@ -2,8 +2,8 @@ package io.locker.jdbc.file;
 
 import io.locker.LockerOptions;
 import io.locker.testkit.contract.LockSubject;
-import io.locker.testkit.progress.DistantClient;
-import io.locker.testkit.progress.ProgressContract;
+import io.locker.testsupport.progress.DistantClient;
+import io.locker.testsupport.progress.ProgressContract;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

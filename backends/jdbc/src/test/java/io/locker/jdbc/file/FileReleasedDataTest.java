@@ -10,7 +10,7 @@ import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
-import io.locker.testkit.compatibility.ReleasedData;
+import io.locker.testsupport.compatibility.ReleasedData;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

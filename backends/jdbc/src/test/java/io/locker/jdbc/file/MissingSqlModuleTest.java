@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.Locker;
 import io.locker.api.BackendUnavailableException;
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

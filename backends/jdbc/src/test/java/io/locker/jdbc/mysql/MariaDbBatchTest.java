@@ -1,6 +1,6 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.testkit.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.MariaDbLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 @Tag("ci")

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.MariaDbLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import java.sql.DriverManager;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;

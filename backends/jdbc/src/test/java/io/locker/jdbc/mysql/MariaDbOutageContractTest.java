@@ -1,7 +1,7 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.testkit.server.MariaDbLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 /** The outage contract on MariaDB. */

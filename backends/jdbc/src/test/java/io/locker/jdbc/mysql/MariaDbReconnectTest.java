@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.MariaDbLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

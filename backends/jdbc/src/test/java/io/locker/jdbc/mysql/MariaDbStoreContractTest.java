@@ -2,8 +2,8 @@ package io.locker.jdbc.mysql;
 
 import io.locker.testkit.StoreContract;
 import io.locker.testkit.StoreSubject;
-import io.locker.testkit.server.MariaDbLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 
 /** The store contract on MariaDB. */
 final class MariaDbStoreContractTest extends StoreContract {

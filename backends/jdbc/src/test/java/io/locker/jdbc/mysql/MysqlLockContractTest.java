@@ -3,8 +3,8 @@ package io.locker.jdbc.mysql;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
-import io.locker.testkit.server.MysqlLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.MysqlLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import org.junit.jupiter.api.Tag;
 
 /** The lock contract on MySQL. */

@@ -1,6 +1,6 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.testkit.server.MysqlLaunchConfig;
+import io.locker.testsupport.server.MysqlLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

@@ -2,11 +2,11 @@ package io.locker.jdbc.mysql;
 
 import io.locker.jdbc.connection.Connections;
 import io.locker.testkit.Await;
-import io.locker.testkit.outage.BlockedWrites;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.outage.PasswordLogin;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.outage.BlockedWrites;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.TestServer;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

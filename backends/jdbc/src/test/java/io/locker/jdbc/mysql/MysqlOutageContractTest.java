@@ -1,7 +1,7 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.testkit.server.MysqlLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.server.MysqlLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 /** The outage contract on MySQL. */

@@ -1,8 +1,8 @@
 package io.locker.jdbc.mysql;
 
-import io.locker.testkit.progress.NetworkProgressContract;
-import io.locker.testkit.server.MysqlLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.progress.NetworkProgressContract;
+import io.locker.testsupport.server.MysqlLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

@@ -2,8 +2,8 @@ package io.locker.jdbc.mysql;
 
 import io.locker.testkit.StoreContract;
 import io.locker.testkit.StoreSubject;
-import io.locker.testkit.server.MysqlLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.MysqlLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import org.junit.jupiter.api.Tag;
 
 /** The store contract on MySQL. */

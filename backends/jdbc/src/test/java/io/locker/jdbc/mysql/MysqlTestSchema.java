@@ -13,7 +13,7 @@ import io.locker.testkit.Await;
 import io.locker.testkit.StoreSubject;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.StoreLockSubject;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.server.TestServer;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;

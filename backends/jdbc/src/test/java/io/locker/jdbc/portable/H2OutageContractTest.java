@@ -1,12 +1,12 @@
 package io.locker.jdbc.portable;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.outage.PasswordLogin;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.H2LaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.H2LaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;

@@ -1,8 +1,8 @@
 package io.locker.jdbc.portable;
 
-import io.locker.testkit.progress.NetworkProgressContract;
-import io.locker.testkit.server.H2LaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.progress.NetworkProgressContract;
+import io.locker.testsupport.server.H2LaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

@@ -1,7 +1,7 @@
 package io.locker.jdbc.portable;
 
 import io.locker.testkit.VersionedStoreSubject;
-import io.locker.testkit.versioned.VersionedScaleContract;
+import io.locker.testsupport.versioned.VersionedScaleContract;
 
 final class H2ScaleTest extends VersionedScaleContract {
     @Override

@@ -11,7 +11,7 @@ import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.NotSetUp;
+import io.locker.internal.setup.NotSetUp;
 import io.locker.jdbc.connection.SqlErrors;
 import io.locker.spi.Capability;
 import io.locker.spi.Check;

@@ -15,7 +15,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.VersionedStore;
 import io.locker.spi.VersionedStore.Put;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestDataSources;
+import io.locker.testsupport.server.TestDataSources;
 import io.locker.versioned.StoreRunner.Kind;
 import java.nio.file.Path;
 import java.sql.Connection;

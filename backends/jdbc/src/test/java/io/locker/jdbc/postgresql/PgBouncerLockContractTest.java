@@ -3,10 +3,10 @@ package io.locker.jdbc.postgresql;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
-import io.locker.testkit.server.PgBouncerLaunchConfig;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.PgBouncerLaunchConfig;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import org.junit.jupiter.api.Tag;
 
 /** The lock contract behind PgBouncer in transaction mode, where all clients share a few connections to the server. */

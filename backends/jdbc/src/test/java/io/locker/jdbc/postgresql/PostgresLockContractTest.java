@@ -3,8 +3,8 @@ package io.locker.jdbc.postgresql;
 import io.locker.testkit.contract.LockContract;
 import io.locker.testkit.contract.LockSubject;
 import io.locker.testkit.contract.RunsReducedContract;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import org.junit.jupiter.api.Tag;
 
 /** The lock contract on PostgreSQL. */

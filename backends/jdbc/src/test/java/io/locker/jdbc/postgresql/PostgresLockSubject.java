@@ -1,7 +1,7 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.testkit.contract.StoreLockSubject;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.server.TestServer;
 import java.util.List;
 import java.util.Optional;
 

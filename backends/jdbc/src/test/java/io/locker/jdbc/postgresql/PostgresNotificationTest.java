@@ -11,10 +11,10 @@ import io.locker.jdbc.postgresql.EmbeddedPostgresStoreContractTest.EmbeddedPostg
 import io.locker.spi.Capability;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.PgBouncerLaunchConfig;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.PgBouncerLaunchConfig;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;

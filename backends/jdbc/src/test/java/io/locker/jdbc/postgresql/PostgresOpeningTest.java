@@ -15,7 +15,7 @@ import io.locker.spi.StoreBackend;
 import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

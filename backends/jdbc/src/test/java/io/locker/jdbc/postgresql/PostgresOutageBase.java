@@ -1,11 +1,11 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.outage.OutageContract;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
-import io.locker.testkit.server.TestServer;
+import io.locker.testsupport.outage.OutageContract;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
+import io.locker.testsupport.server.TestServer;
 import java.time.Duration;
 
 /** The outage contract on PostgreSQL, with connections counted as the server sees them. */

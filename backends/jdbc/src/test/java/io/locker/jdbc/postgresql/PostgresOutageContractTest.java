@@ -1,13 +1,13 @@
 package io.locker.jdbc.postgresql;
 
 import io.locker.testkit.Await;
-import io.locker.testkit.outage.BlockedWrites;
-import io.locker.testkit.outage.OutageCluster;
-import io.locker.testkit.outage.PasswordLogin;
-import io.locker.testkit.server.FaultProxy;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.outage.BlockedWrites;
+import io.locker.testsupport.outage.OutageCluster;
+import io.locker.testsupport.outage.PasswordLogin;
+import io.locker.testsupport.server.FaultProxy;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

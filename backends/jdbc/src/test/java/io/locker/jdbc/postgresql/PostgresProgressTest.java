@@ -1,8 +1,8 @@
 package io.locker.jdbc.postgresql;
 
-import io.locker.testkit.progress.NetworkProgressContract;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.ServerLaunchConfig;
+import io.locker.testsupport.progress.NetworkProgressContract;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.ServerLaunchConfig;
 import org.junit.jupiter.api.Tag;
 
 @Tag("slow")

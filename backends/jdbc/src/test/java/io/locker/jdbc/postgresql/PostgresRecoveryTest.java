@@ -11,7 +11,7 @@ import io.locker.spi.Swap;
 import io.locker.spi.Swap.Taken;
 import io.locker.testkit.Await;
 import io.locker.testkit.WakeRecorder;
-import io.locker.testkit.server.FaultProxy;
+import io.locker.testsupport.server.FaultProxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Set;

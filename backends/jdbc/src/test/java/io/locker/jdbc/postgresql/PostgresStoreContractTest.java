@@ -4,8 +4,8 @@ import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
 import io.locker.testkit.StoreContract;
 import io.locker.testkit.StoreSubject;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import java.time.Duration;
 
 final class PostgresStoreContractTest extends StoreContract {

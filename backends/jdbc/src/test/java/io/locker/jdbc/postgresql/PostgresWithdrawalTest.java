@@ -6,7 +6,7 @@ import io.locker.Locker;
 import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;

@@ -2,7 +2,7 @@ package io.locker.jdbc.postgresql;
 
 import io.locker.jdbc.mysql.MysqlOptions;
 import io.locker.jdbc.portable.JdbcOptions;
-import io.locker.testkit.compatibility.ApiContract;
+import io.locker.testsupport.compatibility.ApiContract;
 import java.util.List;
 
 /** Checks the API of this module against {@code api.txt}. */

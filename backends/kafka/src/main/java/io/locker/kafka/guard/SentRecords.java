@@ -1,6 +1,6 @@
 package io.locker.kafka.guard;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,6 +1,6 @@
 package io.locker.nis.rpc;
 
-import io.locker.internal.Uninterruptibly;
+import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.spi.TimeSource;
 import java.io.Closeable;
 import java.io.IOException;

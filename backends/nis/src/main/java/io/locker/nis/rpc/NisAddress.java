@@ -1,8 +1,8 @@
 package io.locker.nis.rpc;
 
-import io.locker.internal.AddressRotation;
-import io.locker.internal.HostAddress;
-import io.locker.internal.HostRotation;
+import io.locker.internal.hosts.AddressRotation;
+import io.locker.internal.hosts.HostAddress;
+import io.locker.internal.hosts.HostRotation;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import java.io.IOException;

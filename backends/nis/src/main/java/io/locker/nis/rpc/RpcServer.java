@@ -1,6 +1,6 @@
 package io.locker.nis.rpc;
 
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

@@ -1,8 +1,8 @@
 package io.locker.nis.rpc;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Backoff;
-import io.locker.internal.Uninterruptibly;
+import io.locker.internal.concurrent.Uninterruptibly;
+import io.locker.internal.failure.Backoff;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;

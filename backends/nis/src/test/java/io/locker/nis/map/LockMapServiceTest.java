@@ -16,7 +16,7 @@ import io.locker.nis.rpc.XdrWriter;
 import io.locker.nis.rpc.YpConstants;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.AddressRotation;
-import io.locker.internal.HostAddress;
+import io.locker.internal.hosts.AddressRotation;
+import io.locker.internal.hosts.HostAddress;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;
-import io.locker.testkit.server.FaultProxy;
+import io.locker.testsupport.server.FaultProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

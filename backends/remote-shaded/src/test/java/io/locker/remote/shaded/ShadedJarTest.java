@@ -8,7 +8,7 @@ import io.locker.server.ServerConfig;
 import io.locker.testkit.Await;
 import io.locker.testkit.ChildJvm;
 import io.locker.testkit.TestProcess;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.TestServers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.locker.spring.boot;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.NotPermittedException;
-import io.locker.internal.SqlProduct;
+import io.locker.internal.sql.SqlProduct;
 import io.locker.jdbc.choice.OtherStore;
 import io.locker.jdbc.choice.StoreKind;
 import io.locker.jdbc.connection.ProductName;

@@ -3,7 +3,7 @@ package io.locker.spring.boot;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DurationText;
-import io.locker.internal.DaemonThreads;
+import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
 import io.locker.spi.StoreBackend;

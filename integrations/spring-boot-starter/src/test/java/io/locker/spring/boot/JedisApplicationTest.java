@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
 import io.locker.api.Hold;
-import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.TestCertificate;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.RedisLaunchConfig;
+import io.locker.testsupport.server.TestCertificate;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;

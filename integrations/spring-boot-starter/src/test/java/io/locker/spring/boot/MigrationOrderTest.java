@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spring.Locked;
 import io.locker.spring.boot.LockerPropertiesTest.Job;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;

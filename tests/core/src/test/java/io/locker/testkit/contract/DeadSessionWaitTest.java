@@ -15,7 +15,7 @@ import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.PauseFreeTime;
 import io.locker.testkit.contract.LockSubject.Client;
-import io.locker.testkit.versioned.MemoryVersionedServer;
+import io.locker.testsupport.versioned.MemoryVersionedServer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.locker.api.DistributedLock;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
-import io.locker.internal.RetryPolicy;
+import io.locker.internal.failure.RetryPolicy;
 import io.locker.testkit.Await;
 import io.locker.testkit.memory.InterceptedBackend.Kind;
 import java.util.List;

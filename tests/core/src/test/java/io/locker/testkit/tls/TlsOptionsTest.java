@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.api.BackendUnavailableException;
-import io.locker.internal.Pem;
-import io.locker.internal.TlsOptions;
+import io.locker.internal.tls.Pem;
+import io.locker.internal.tls.TlsOptions;
 import io.locker.spi.BackendUri;
-import io.locker.testkit.server.TestCertificate;
+import io.locker.testsupport.server.TestCertificate;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.locker.internal.PasswordFile;
-import io.locker.internal.UserFile;
+import io.locker.internal.credentials.PasswordFile;
+import io.locker.internal.text.UserFile;
 import io.locker.testkit.TestProcess;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -2,7 +2,7 @@ package io.locker.server.access;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.locker.fuzz.RefusalChecks;
-import io.locker.internal.UserFile;
+import io.locker.internal.text.UserFile;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

@@ -1,0 +1,167 @@
+package io.locker.internal.credentials;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.internal.concurrent.DaemonThreads;
+import io.locker.spi.BackendProvider.OpenRequest;
+import io.locker.spi.BackendUri;
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A password that can change while a client runs: the result of the application's supplier, or the first line of the
+ * file that the address parameter {@code passwordFile} names. Either replaces a password in the address.
+ *
+ * <p>A backend calls {@link #read} for each new connection. This class is thread-safe.
+ */
+public final class PasswordSource {
+    /** The name of the address parameter. */
+    public static final String PARAMETER = "passwordFile";
+
+    private final Function<PasswordSource, String> reader;
+    private final AtomicReference<@Nullable CompletableFuture<Result>> runningCall = new AtomicReference<>();
+    private final AtomicBoolean warned = new AtomicBoolean();
+    private volatile @Nullable String last;
+    private volatile @Nullable PasswordFile lastFile;
+
+    private record Result(
+            @Nullable String password, @Nullable Throwable failure) {}
+
+    private PasswordSource(Function<PasswordSource, String> reader) {
+        this.reader = reader;
+    }
+
+    /**
+     * Returns the source for a request, without reading it. A supplier takes precedence over a file.
+     *
+     * @param request the request to open a backend
+     * @return the source, or null if the request has neither a supplier nor a file
+     */
+    public static @Nullable PasswordSource of(OpenRequest request) {
+        Supplier<String> supplier = request.password();
+        return supplier == null ? of(request.uri()) : new PasswordSource(source -> source.ask(supplier, request));
+    }
+
+    /**
+     * Returns the source for an address, without reading it.
+     *
+     * @param uri the address
+     * @return the source, or null if the address names no file
+     */
+    public static @Nullable PasswordSource of(BackendUri uri) {
+        Path file = uri.file(PARAMETER).orElse(null);
+        return file == null ? null : new PasswordSource(source -> source.readFile(file));
+    }
+
+    /**
+     * Reads the current password, which can take up to the request timeout. While the source fails, as in the middle of
+     * a rotation, this method returns the last password and logs one warning.
+     *
+     * @return the password; not empty
+     * @throws BackendUnavailableException if the source fails and has never returned a password
+     */
+    public String read() {
+        try {
+            String password = reader.apply(this);
+            last = password;
+            warned.set(false);
+            return password;
+        } catch (BackendUnavailableException e) {
+            String previous = last;
+            if (previous == null) {
+                throw e;
+            }
+            if (warned.compareAndSet(false, true)) {
+                System.getLogger("io.locker.internal.PasswordSource")
+                        .log(
+                                Level.WARNING,
+                                "The client will keep using its previous password. " + e.getMessage(),
+                                e.getCause());
+            }
+            return previous;
+        }
+    }
+
+    /**
+     * Returns what to add to the message of a refused login. No I/O.
+     *
+     * @return the {@linkplain PasswordFile#hint hint} for the password that was last read from a file, or an empty
+     *     string
+     */
+    public String hint() {
+        PasswordFile file = lastFile;
+        return file == null ? "" : file.hint();
+    }
+
+    /**
+     * Returns whether the last password came from a file with a byte order mark, which earlier versions sent as part of
+     * the password. No I/O.
+     *
+     * @return true if the file began with a mark
+     */
+    public boolean hadByteOrderMark() {
+        PasswordFile file = lastFile;
+        return file != null && file.hasByteOrderMark();
+    }
+
+    private String readFile(Path path) {
+        try {
+            PasswordFile file = PasswordFile.read(path);
+            if (file.password().isEmpty()) {
+                throw BackendUnavailableException.lasting(
+                        "The first line of the password file is empty. passwordFile=" + path, null);
+            }
+            lastFile = file;
+            return file.password();
+        } catch (IOException e) {
+            throw BackendUnavailableException.lasting(
+                    "The password file cannot be read. passwordFile=" + path + " detail=" + e.getMessage(), e);
+        }
+    }
+
+    /** If the previous password is a fallback, half of the timeout remains to connect with it. */
+    private String ask(Supplier<String> supplier, OpenRequest request) {
+        long patience = request.requestTimeout().toNanos() / (last == null ? 1 : 2);
+        CompletableFuture<Result> call = joinOrStartCall(supplier);
+        if (!request.time().await(request.time().nanos() + patience, call)) {
+            throw new BackendUnavailableException("The password supplier did not return in time.", null);
+        }
+        Result result = call.join();
+        if (result.failure() != null) {
+            throw new BackendUnavailableException(
+                    "The password supplier failed. exception="
+                            + result.failure().getClass().getName(),
+                    result.failure());
+        }
+        if (result.password() == null || result.password().isEmpty()) {
+            throw BackendUnavailableException.lasting("The password supplier returned null or an empty string.", null);
+        }
+        return result.password();
+    }
+
+    /** The supplier gets a thread of its own, because the caller may be an I/O thread or hold a lock. */
+    private CompletableFuture<Result> joinOrStartCall(Supplier<String> supplier) {
+        CompletableFuture<Result> call = new CompletableFuture<>();
+        CompletableFuture<Result> running = runningCall.compareAndExchange(null, call);
+        if (running != null) {
+            return running;
+        }
+        DaemonThreads.start("locker-password", () -> {
+            Result result;
+            try {
+                result = new Result(supplier.get(), null);
+            } catch (Throwable e) {
+                result = new Result(null, e);
+            }
+            runningCall.set(null);
+            call.complete(result);
+        });
+        return call;
+    }
+}

@@ -1,0 +1,41 @@
+package io.locker.internal.failure;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Marks an exception or error that a backend must not throw. It is never thrown itself, and appears only among the
+ * causes of the failure that the caller receives.
+ */
+public final class BackendBugException extends RuntimeException {
+
+    private static final long serialVersionUID = 1L;
+
+    /** The maximum number of causes to examine, because a chain of causes may be cyclic. */
+    private static final int MAX_DEPTH = 20;
+
+    /**
+     * Creates the marker.
+     *
+     * @param bug what the backend threw
+     */
+    public BackendBugException(Throwable bug) {
+        super(bug.toString(), bug, false, false);
+    }
+
+    /**
+     * Returns whether a bug in a backend caused a failure.
+     *
+     * @param failure the failure; null for none
+     * @return true if this marker is among its causes
+     */
+    public static boolean isCauseOf(@Nullable Throwable failure) {
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < MAX_DEPTH; depth++) {
+            if (cause instanceof BackendBugException) {
+                return true;
+            }
+            cause = cause.getCause();
+        }
+        return false;
+    }
+}

@@ -1,0 +1,34 @@
+package io.locker.internal.failure;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.api.LimitReachedException;
+import io.locker.api.LockException;
+import io.locker.api.NotPermittedException;
+import io.locker.api.OutcomeUnknownException;
+import java.time.Duration;
+
+/** Distinguishes outages from refusals, which a retry would only repeat. */
+public final class RetryPolicy {
+    /** How long a background task waits after a refusal. It does not give up, because an operator may fix the cause. */
+    public static final Duration PAUSE_AFTER_REFUSAL = Duration.ofSeconds(10);
+
+    private RetryPolicy() {}
+
+    /** Returns whether the backend or the client has refused a request, and would refuse it again. */
+    public static boolean isRefusal(RuntimeException failure) {
+        return failure instanceof NotPermittedException
+                || failure instanceof LimitReachedException
+                || (failure instanceof OutcomeUnknownException && !mayPass(failure))
+                || (failure instanceof BackendUnavailableException unavailable && !unavailable.mayPass());
+    }
+
+    /** Returns whether a failure is an outage, which may end by itself. */
+    public static boolean mayPass(RuntimeException failure) {
+        Throwable reason = failure;
+        while (reason instanceof OutcomeUnknownException && reason.getCause() instanceof LockException cause) {
+            reason = cause;
+        }
+        return reason instanceof OutcomeUnknownException
+                || (reason instanceof BackendUnavailableException unavailable && unavailable.mayPass());
+    }
+}

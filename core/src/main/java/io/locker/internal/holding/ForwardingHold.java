@@ -1,0 +1,81 @@
+package io.locker.internal.holding;
+
+import io.locker.api.FencingToken;
+import io.locker.api.Hold;
+import io.locker.api.LockInfo;
+import io.locker.api.LockMode;
+import io.locker.api.LockName;
+import io.locker.api.Loss;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A view of another hold, which forwards queries and callbacks to it. Whether a view may extend, convert or release
+ * that hold differs from view to view, so those methods are not forwarded.
+ */
+public interface ForwardingHold extends Hold {
+
+    /** Returns the hold to which calls are forwarded. */
+    Hold delegate();
+
+    @Override
+    default LockName name() {
+        return delegate().name();
+    }
+
+    @Override
+    default LockMode mode() {
+        return delegate().mode();
+    }
+
+    @Override
+    default FencingToken token() {
+        return delegate().token();
+    }
+
+    @Override
+    default String session() {
+        return delegate().session();
+    }
+
+    @Override
+    default boolean isValid() {
+        return delegate().isValid();
+    }
+
+    @Override
+    default Duration remaining() {
+        return delegate().remaining();
+    }
+
+    @Override
+    default void check() {
+        delegate().check();
+    }
+
+    @Override
+    default CompletableFuture<Loss> lost() {
+        return delegate().lost();
+    }
+
+    @Override
+    default void onDanger(Duration before, Runnable act) {
+        delegate().onDanger(before, act);
+    }
+
+    @Override
+    default void onContended(Runnable act) {
+        delegate().onContended(act);
+    }
+
+    @Override
+    default void attach(String text, Duration keepFor) {
+        delegate().attach(text, keepFor);
+    }
+
+    @Override
+    default Optional<LockInfo.AttachedValue> attached() {
+        return delegate().attached();
+    }
+}

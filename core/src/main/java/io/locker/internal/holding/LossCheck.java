@@ -1,0 +1,66 @@
+package io.locker.internal.holding;
+
+import io.locker.api.Hold;
+import io.locker.api.LockLostException;
+import io.locker.api.Loss;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the loss of a hold fails the work that was done under it. A lease that expires after the work, while
+ * a slow release is under way, does not. A lock that was broken, or that the store lost before its time, does, even if
+ * only the release discovers it.
+ */
+public final class LossCheck {
+    private final List<Snapshot> snapshots;
+
+    private LossCheck(List<Snapshot> snapshots) {
+        this.snapshots = snapshots;
+    }
+
+    /** A hold at the end of the work. */
+    private record Snapshot(Hold hold, long takenAt, Duration remaining) {
+        boolean mayHaveHitTheWork(Loss loss) {
+            return remaining.isZero()
+                    || switch (loss.reason()) {
+                        case BROKEN -> true;
+                        // Before the deadline only the store can have ended the hold, and it does not say when.
+                        case EXPIRED -> TimeSource.system().nanos() - takenAt < remaining.toNanos();
+                        case BACKEND_DOWN, PAUSED, CLOSED -> false;
+                    };
+        }
+    }
+
+    /** Notes the state of the holds; call it before releasing them. */
+    public static LossCheck atEndOfWork(List<Hold> holds) {
+        return new LossCheck(holds.stream()
+                .map(hold -> new Snapshot(hold, TimeSource.system().nanos(), hold.remaining()))
+                .toList());
+    }
+
+    /** Returns the loss, which carries the work's result or failure, or else the work's own failure. */
+    public Optional<Throwable> failureOf(@Nullable Object result, @Nullable Throwable failure) {
+        if (failure instanceof LockLostException || failure instanceof Error) {
+            return Optional.of(failure);
+        }
+        return snapshots.stream()
+                .flatMap(end -> lossOf(end.hold()).filter(end::mayHaveHitTheWork).stream())
+                .<Throwable>map(loss -> new LockLostException(loss, result, failure))
+                .findFirst()
+                .or(() -> Optional.ofNullable(failure));
+    }
+
+    private static Optional<Loss> lossOf(Hold hold) {
+        try {
+            hold.check();
+            return Optional.empty();
+        } catch (LockLostException lost) {
+            return Optional.of(lost.loss());
+        } catch (IllegalStateException released) {
+            return Optional.empty();
+        }
+    }
+}

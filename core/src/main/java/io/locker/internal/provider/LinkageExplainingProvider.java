@@ -1,0 +1,73 @@
+package io.locker.internal.provider;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.spi.Backend;
+import io.locker.spi.BackendProvider;
+import io.locker.spi.Checkup;
+import java.util.Set;
+
+/** Adds advice to the error when a backend cannot be opened because a class or a method is missing. */
+public final class LinkageExplainingProvider implements BackendProvider {
+    private final BackendProvider provider;
+
+    /**
+     * Wraps a provider.
+     *
+     * @param provider the backend's own provider
+     */
+    public LinkageExplainingProvider(BackendProvider provider) {
+        this.provider = provider;
+    }
+
+    @Override
+    public Set<String> schemes() {
+        return provider.schemes();
+    }
+
+    @Override
+    public boolean acceptsPasswordSupplier() {
+        return provider.acceptsPasswordSupplier();
+    }
+
+    @Override
+    public void examine(OpenRequest request, Checkup checkup) {
+        try {
+            provider.examine(request, checkup);
+        } catch (NoClassDefFoundError | IncompatibleClassChangeError | ClassFormatError e) {
+            throw explained(request, e);
+        }
+    }
+
+    @Override
+    public Backend open(OpenRequest request) {
+        try {
+            return provider.open(request);
+        } catch (NoClassDefFoundError | IncompatibleClassChangeError | ClassFormatError e) {
+            throw explained(request, e);
+        }
+    }
+
+    @Override
+    public Backend openExisting(OpenRequest request) {
+        try {
+            return provider.openExisting(request);
+        } catch (NoClassDefFoundError | IncompatibleClassChangeError | ClassFormatError e) {
+            throw explained(request, e);
+        }
+    }
+
+    private static BackendUnavailableException explained(OpenRequest request, LinkageError failure) {
+        String missing = String.valueOf(failure.getMessage());
+        return BackendUnavailableException.lasting(
+                explanation(missing) + " scheme=" + request.uri().scheme() + " missing=" + missing, failure);
+    }
+
+    private static String explanation(String missing) {
+        if (missing.matches("javax?/.*")) {
+            return "This Java runtime lacks a module that the backend needs; add it with jlink --add-modules."
+                    + (missing.matches("javax?/sql/.*") ? " module=java.sql" : "");
+        }
+        return "A library of the backend is missing, or has a version that Locker does not support;"
+                + " the page on the backend lists the versions.";
+    }
+}

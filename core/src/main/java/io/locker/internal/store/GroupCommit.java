@@ -1,0 +1,305 @@
+package io.locker.internal.store;
+
+import io.locker.api.LockException;
+import io.locker.api.OutcomeUnknownException;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the writes of concurrent callers share a request and a commit. Thread-safe.
+ *
+ * <p>While few writes are in flight, a new one is sent at once. Otherwise it queues, and the first caller in the queue
+ * sends a batch of the queued writes. Writes that need no flush have a queue of their own.
+ *
+ * <p>No caller harms the others in its batch. A write that its batch certainly did not apply is sent again alone, so a
+ * write that blocks or fails concerns only its own caller. A caller that is short of time takes no other write along.
+ * An interrupt ends no call, and stays pending. After an unknown outcome, nothing is sent again.
+ *
+ * @param <W> a write
+ * @param <R> its result
+ */
+public final class GroupCommit<W extends GroupCommit.Write, R> {
+    /** How long after its own deadline a caller waits for another thread to report the outcome of their batch. */
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** A write is not sent again in the last twentieth of its time, which would make a known outcome unknown. */
+    private static final int RESEND_FRACTION = 20;
+
+    /** What a batch needs to know about a write. */
+    public interface Write {
+        /** Returns when the write's request timeout ends. */
+        long deadline();
+
+        /** Returns what the write changes. Writes with a key in common never share a batch. */
+        Set<?> keys();
+
+        /** Returns how much the write counts towards {@link Limits#size}. */
+        int size();
+
+        /** Returns whether the write's commit must wait for the disk. */
+        default boolean flush() {
+            return true;
+        }
+    }
+
+    /** Sends requests to the store. */
+    public interface Sender<W, R> {
+        R sendAlone(W write);
+
+        /**
+         * Sends several writes by the first one's deadline, and returns the results by position in the list. A write
+         * without a result must have changed nothing.
+         */
+        Map<Integer, R> sendBatch(List<W> writes);
+    }
+
+    /**
+     * When batches are sent, and how large they get.
+     *
+     * @param parallelism how many writes must be in flight before further ones queue
+     * @param writes the maximum number of writes in a batch; a queue of this length is sent at once
+     * @param size the maximum total size of the writes that share a batch
+     * @param longestWait the time after which the queue is sent even if the writes in flight hang
+     */
+    public record Limits(int parallelism, int writes, int size, Duration longestWait) {}
+
+    private final Sender<W, R> sender;
+    private final Limits limits;
+    private final TimeSource time;
+    private final ReentrantLock mutex = new ReentrantLock();
+    private final Lane flushed = new Lane();
+    private final Lane unflushed = new Lane();
+
+    /** The number of callers whose batch has ended, but which have not woken up yet. */
+    private int waking;
+
+    /** Creates a group commit for writes whose deadlines are times of the given clock. */
+    public GroupCommit(Sender<W, R> sender, Limits limits, TimeSource time) {
+        this.sender = sender;
+        this.limits = limits;
+        this.time = time;
+    }
+
+    /** Sends a write, and returns its result or throws what the sender threw. */
+    public R submit(W write) {
+        Lane lane = write.flush() ? flushed : unflushed;
+        Caller own = enqueueUnlessRoom(lane, write);
+        if (own == null) {
+            return sendAloneInTurn(lane, write);
+        }
+        List<Caller> batch = awaitTurn(lane, own);
+        if (batch.size() == 1) {
+            return sendAloneInTurn(lane, write);
+        }
+        if (batch.size() > 1) {
+            sendBatch(lane, batch);
+        }
+        if (own.failure != null) {
+            throw own.failure;
+        }
+        return own.result != null ? own.result : sender.sendAlone(write);
+    }
+
+    /** Returns null if the write may be sent at once, and counts it as in flight. */
+    private @Nullable Caller enqueueUnlessRoom(Lane lane, W write) {
+        mutex.lock();
+        try {
+            if (lane.queue.isEmpty() && hasRoom(lane)) {
+                lane.inFlight++;
+                return null;
+            }
+            Caller caller = new Caller(write);
+            lane.queue.add(caller);
+            signalIfRoom(lane);
+            return caller;
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    /**
+     * With many callers, one large batch at a time is more efficient than several small ones. Callers that are waking
+     * up will send their next write at once, and the first of them would be sent alone while the others queue.
+     */
+    private boolean hasRoom(Lane lane) {
+        int callers = flushed.callers() + unflushed.callers();
+        return waking == 0 && lane.inFlight < (callers > 2 * limits.parallelism() ? 1 : limits.parallelism());
+    }
+
+    private void signalIfRoom(Lane lane) {
+        if (!lane.queue.isEmpty() && (hasRoom(lane) || lane.queue.size() >= limits.writes())) {
+            lane.queue.element().signal.countDown();
+        }
+    }
+
+    /** Returns the batch that this caller must send; empty once another caller has sent its write, or none will. */
+    private List<Caller> awaitTurn(Lane lane, Caller own) {
+        boolean interrupted = false;
+        try {
+            List<Caller> batch = null;
+            while (batch == null) {
+                long wait = Math.min(limits.longestWait().toNanos(), own.timeLeft(time.nanos()) + GRACE_NANOS);
+                try {
+                    boolean unusedUntilLocked = own.signal.await(wait, TimeUnit.NANOSECONDS);
+                    batch = afterWait(lane, own);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
+            }
+            return batch;
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Returns the result of {@link #awaitTurn}, or null if the caller must wait again. */
+    private @Nullable List<Caller> afterWait(Lane lane, Caller own) {
+        mutex.lock();
+        try {
+            if (own.finished) {
+                waking--;
+                return List.of();
+            }
+            if (own.equals(lane.queue.peek())) {
+                return takeBatch(lane);
+            }
+            boolean overdue = own.timeLeft(time.nanos()) + GRACE_NANOS <= 0;
+            if (lane.queue.contains(own)) {
+                // The first caller gets one period to send the queue. If its thread does not run, this one sends alone.
+                Caller first = lane.queue.element();
+                boolean stalled = first.equals(own.lastSignalled);
+                own.lastSignalled = first;
+                first.signal.countDown();
+                return (stalled || overdue) && lane.queue.remove(own) ? List.of() : null;
+            }
+            if (overdue) {
+                own.gaveUp = true;
+                throw new OutcomeUnknownException(
+                        "The store did not confirm a write within the request timeout.", null);
+            }
+            return null;
+        } finally {
+            signalIfRoom(flushed);
+            signalIfRoom(unflushed);
+            mutex.unlock();
+        }
+    }
+
+    /** A batch has the deadline of its first write, so it takes no write that has more than twice as much time. */
+    private List<Caller> takeBatch(Lane lane) {
+        long now = time.nanos();
+        long timeLeft = lane.queue.element().timeLeft(now);
+        List<Caller> batch = new ArrayList<>();
+        Set<Object> keys = new HashSet<>();
+        long size = 0;
+        for (Iterator<Caller> queue = lane.queue.iterator(); queue.hasNext() && batch.size() < limits.writes(); ) {
+            Caller next = queue.next();
+            if (batch.isEmpty()
+                    || (size + next.write.size() <= limits.size()
+                            && next.timeLeft(now) / 2 <= timeLeft
+                            && Collections.disjoint(keys, next.write.keys()))) {
+                queue.remove();
+                batch.add(next);
+                keys.addAll(next.write.keys());
+                size += next.write.size();
+            }
+        }
+        lane.inFlight += batch.size();
+        return batch;
+    }
+
+    private R sendAloneInTurn(Lane lane, W write) {
+        try {
+            return sender.sendAlone(write);
+        } finally {
+            finish(lane, List.of());
+        }
+    }
+
+    private void sendBatch(Lane lane, List<Caller> batch) {
+        boolean answered = false;
+        try {
+            List<W> writes = batch.stream().map(caller -> caller.write).toList();
+            Map<Integer, R> results = InterruptShield.call("locker-batch", () -> sender.sendBatch(writes));
+            results.forEach((position, result) -> batch.get(position).result = result);
+            answered = true;
+        } catch (LockException e) {
+            long now = time.nanos();
+            for (Caller caller : batch) {
+                boolean resend = e.effect() == LockException.Effect.NOTHING_CHANGED
+                        && caller.timeLeft(now) > caller.timeLeft(caller.queuedAt) / RESEND_FRACTION;
+                caller.failure = resend ? null : e;
+            }
+            answered = true;
+        } finally {
+            List<Caller> others = batch.subList(1, batch.size());
+            if (!answered) {
+                LockException unknown = new OutcomeUnknownException("The thread that sent the write failed.", null);
+                others.forEach(other -> other.failure = unknown);
+            }
+            finish(lane, others);
+        }
+    }
+
+    /** Ends the request of this thread's write, and wakes the other callers of that request. */
+    private void finish(Lane lane, List<Caller> others) {
+        mutex.lock();
+        try {
+            lane.inFlight -= others.size() + 1;
+            for (Caller other : others) {
+                other.finished = true;
+                waking += other.gaveUp ? 0 : 1;
+            }
+            signalIfRoom(flushed);
+            signalIfRoom(unflushed);
+        } finally {
+            mutex.unlock();
+        }
+        others.forEach(other -> other.signal.countDown());
+    }
+
+    /** The queued writes of one kind, and the number in flight. */
+    private final class Lane {
+        private final Deque<Caller> queue = new ArrayDeque<>();
+        private int inFlight;
+
+        int callers() {
+            return queue.size() + inFlight;
+        }
+    }
+
+    /** A thread whose write has queued. The signal says that it has a batch to send, or that its batch has ended. */
+    private final class Caller {
+        private final W write;
+        private final long queuedAt = time.nanos();
+        private final CountDownLatch signal = new CountDownLatch(1);
+        private @Nullable Caller lastSignalled;
+        private boolean finished;
+        private boolean gaveUp;
+        private @Nullable R result;
+        private @Nullable LockException failure;
+
+        Caller(W write) {
+            this.write = write;
+        }
+
+        long timeLeft(long now) {
+            return write.deadline() - now;
+        }
+    }
+}

@@ -1,0 +1,241 @@
+package io.locker.internal.text;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Reads the files that users write: passwords, tokens, settings, rules, certificates and keys.
+ *
+ * <p>Such a file is a regular file or a pipe of at most {@value #MAX_BYTES} bytes. A small heap lowers that limit, and
+ * the heap also limits the words of a text, so that parsing does not exhaust it. The message of each exception is a
+ * complete sentence for the user, without the file's name or any of its contents. This class is thread-safe.
+ */
+public final class UserFile {
+    /** The maximum size of a file. */
+    public static final int MAX_BYTES = 16 << 20;
+
+    /** The character that some editors write at the start of a file. */
+    public static final char BYTE_ORDER_MARK = '\ufeff';
+
+    private static final long HEAP = Runtime.getRuntime().maxMemory();
+
+    /** A sixteenth of the heap, rounded up to whole MiB. Decoding takes up to eight times the size of a file. */
+    private static final int BYTE_LIMIT = (int) Math.min(MAX_BYTES >> 20, ((HEAP - 1) >> 24) + 1) << 20;
+
+    /** A parser builds objects of several hundred bytes for a word, however short it is. */
+    private static final long WORD_LIMIT = HEAP / 1024;
+
+    private static final String MORE_HEAP = " Shorten the file, or raise the JVM's -Xmx.";
+
+    private static final int FILE_TYPE = 0170000;
+    private static final int PIPE = 0010000;
+
+    /** An empty file, and what may be a terminal on which the user types. */
+    private static final Set<String> READABLE_DEVICES = Set.of("/dev/null", "/dev/stdin", "/dev/fd/0");
+
+    private static final Map<Object, Pipe> PIPES = new ConcurrentHashMap<>();
+
+    /** A pipe yields its data once, but Locker reads its files again to notice changes. */
+    private static final class Pipe {
+        private final ReentrantLock reading = new ReentrantLock();
+        private byte[] last = new byte[0];
+
+        byte[] read(Path file) throws IOException {
+            reading.lock();
+            try {
+                byte[] fresh = readUpToLimit(file);
+                last = fresh.length == 0 ? last : fresh;
+                return last.clone();
+            } finally {
+                reading.unlock();
+            }
+        }
+    }
+
+    private UserFile() {}
+
+    /**
+     * Reads a file as text.
+     *
+     * @param file the file
+     * @return the text, as {@link #decode} returns it
+     * @throws IOException if {@link #bytes} or {@link #decode} fails
+     */
+    public static String text(Path file) throws IOException {
+        try {
+            return decode(bytes(file));
+        } catch (IllegalArgumentException notText) {
+            throw new IOException(notText.getMessage(), notText);
+        }
+    }
+
+    /**
+     * Reads a file. Blocks until the writer of a pipe has closed it. A pipe that has no further data keeps the contents
+     * that this process last read from it.
+     *
+     * @param file the file
+     * @return its contents
+     * @throws IOException if the file is unreadable, too large, a directory or a device
+     */
+    public static byte[] bytes(Path file) throws IOException {
+        try {
+            BasicFileAttributes attributes = check(file);
+            if (!attributes.isOther()) {
+                return readUpToLimit(file);
+            }
+            Object key = Objects.requireNonNullElse(attributes.fileKey(), file);
+            return PIPES.computeIfAbsent(key, absent -> new Pipe()).read(file);
+        } catch (AccessDeniedException e) {
+            throw new IOException("This user has no permission to read the file.", e);
+        }
+    }
+
+    /**
+     * Checks a file without reading it, for a library that accepts only a path.
+     *
+     * @param file the file
+     * @return its attributes
+     * @throws IOException if the file is missing, too large, a directory or a device
+     */
+    public static BasicFileAttributes check(Path file) throws IOException {
+        BasicFileAttributes attributes;
+        try {
+            attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        } catch (NoSuchFileException e) {
+            throw new IOException("There is no such file.", e);
+        }
+        if (attributes.isDirectory()) {
+            throw new IOException("The path names a directory, not a file.");
+        }
+        if (attributes.isOther() && !isPipe(file) && !READABLE_DEVICES.contains(file.toString())) {
+            throw new IOException("The path names a device or a socket, not a file.");
+        }
+        if (attributes.size() > BYTE_LIMIT) {
+            throw tooLarge();
+        }
+        return attributes;
+    }
+
+    private static boolean isPipe(Path file) throws IOException {
+        return !file.getFileSystem().supportedFileAttributeViews().contains("unix")
+                || ((Integer) Files.getAttribute(file, "unix:mode") & FILE_TYPE) == PIPE;
+    }
+
+    private static byte[] readUpToLimit(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] bytes = in.readNBytes(BYTE_LIMIT + 1);
+            if (bytes.length > BYTE_LIMIT) {
+                throw tooLarge();
+            }
+            return bytes;
+        }
+    }
+
+    private static IOException tooLarge() {
+        return new IOException("The file is too large; the limit is " + (BYTE_LIMIT >> 20) + " MiB."
+                + (BYTE_LIMIT < MAX_BYTES ? MORE_HEAP : ""));
+    }
+
+    /**
+     * Decodes the contents of a file: UTF-8, or the UTF-16 or UTF-32 that a byte order mark announces.
+     *
+     * @param bytes the contents
+     * @return the text without the mark, in which each line break is a line feed
+     * @throws IllegalArgumentException if the contents are not text in one of these encodings, or have too many words
+     */
+    public static String decode(byte[] bytes) {
+        Optional<Charset> marked = markedCharset(bytes);
+        if (marked.isEmpty() && bytes.length >= 2 && bytes.length % 2 == 0 && isHalfZeros(bytes)) {
+            throw new IllegalArgumentException(
+                    "The file seems to be UTF-16 without a byte order mark; save it as UTF-8.");
+        }
+        Charset charset = marked.orElse(StandardCharsets.UTF_8);
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer out = CharBuffer.allocate(bytes.length);
+        boolean isText = !charset.newDecoder().decode(in, out, true).isError();
+        String text = out.flip().toString().replace("\r\n", "\n").replace('\r', '\n');
+        if (!isText) {
+            long line = 1 + text.chars().filter(c -> c == '\n').count();
+            throw new IllegalArgumentException("The file is not " + charset + " text; save it as UTF-8. line=" + line);
+        }
+        if (countWords(text) > WORD_LIMIT) {
+            throw new IllegalArgumentException(
+                    "The file has too many words for this heap." + MORE_HEAP + " limit=" + WORD_LIMIT);
+        }
+        return text.indexOf(BYTE_ORDER_MARK) == 0 ? text.substring(1) : text;
+    }
+
+    /** Counts the words, which blanks or commas separate. An empty line and a line of comment count as one. */
+    private static int countWords(String text) {
+        int words = 0;
+        boolean inComment = false;
+        char last = '\n';
+        for (int at = 0; at < text.length(); at++) {
+            char next = text.charAt(at);
+            if (last == '\n') {
+                inComment = next == '#';
+                words++;
+            } else if (!inComment && !isBlank(next) && (isBlank(last) || ",[{".indexOf(last) >= 0)) {
+                words++;
+            }
+            last = next;
+        }
+        return words;
+    }
+
+    /**
+     * Returns the encoding that a byte order mark announces.
+     *
+     * @param bytes the contents of a file
+     * @return the encoding, or empty if the contents do not begin with a mark
+     */
+    public static Optional<Charset> markedCharset(byte[] bytes) {
+        String start = HexFormat.of().formatHex(bytes, 0, Math.min(4, bytes.length));
+        if (start.equals("fffe0000") || start.equals("0000feff")) {
+            return Optional.of(Charset.forName(bytes[0] == 0 ? "UTF-32BE" : "UTF-32LE"));
+        }
+        if (start.startsWith("fffe") || start.startsWith("feff")) {
+            return Optional.of(start.startsWith("fffe") ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE);
+        }
+        return start.startsWith("efbbbf") ? Optional.of(StandardCharsets.UTF_8) : Optional.empty();
+    }
+
+    /** ASCII in UTF-16 is valid UTF-8 as well, in which every second character is NUL. */
+    private static boolean isHalfZeros(byte[] bytes) {
+        int zeros = 0;
+        for (byte each : bytes) {
+            zeros += each == 0 ? 1 : 0;
+        }
+        return zeros * 3L > bytes.length && zeros < bytes.length;
+    }
+
+    /**
+     * Returns whether a character is white space or invisible. Unlike {@link Character#isWhitespace(int)}, this
+     * includes no-break and zero-width spaces.
+     *
+     * @param character a code point
+     * @return true for white space of any kind
+     */
+    public static boolean isBlank(int character) {
+        return Character.isWhitespace(character)
+                || Character.isSpaceChar(character)
+                || character == BYTE_ORDER_MARK
+                || character == '\u200b';
+    }
+}

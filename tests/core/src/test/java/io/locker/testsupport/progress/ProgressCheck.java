@@ -1,0 +1,188 @@
+package io.locker.testsupport.progress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.api.LockMode;
+import io.locker.statemachine.Demand;
+import io.locker.testsupport.progress.ProgressWorld.Bug;
+import io.locker.testsupport.progress.ProgressWorld.Store;
+import io.locker.testsupport.progress.ProgressWorld.Tally;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+
+/**
+ * The promise of progress and its cost, as checks of simulated worlds. Each returns what it has measured, or throws an
+ * {@link AssertionError}. Times are in simulated milliseconds.
+ */
+enum ProgressCheck {
+    /** Each client makes one call, whose time is up before its first poll. */
+    DEAD_HOLDER_IS_PASSED {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            try (ProgressWorld world = worlds.get()) {
+                world.threads.execute(() -> {
+                    world.open(1, Duration.ofSeconds(1)).acquire(EXCLUSIVE, PATIENT);
+                    while (!world.threads.isStopped()) {
+                        world.open(5, Duration.ofHours(1)).use(EXCLUSIVE, 30, WORK);
+                        world.pause(200);
+                    }
+                });
+                assertThat(world.run(1_000).holds())
+                        .as("holds during the lease")
+                        .isZero();
+                return atLeast(1, (double) world.run(4_000).holds(), "holds after the lease");
+            }
+        }
+    },
+    TIMED_WAITERS_GET_HALF {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            double timed = (double) crowd(worlds, 16, 5, EXCLUSIVE, 200).holds();
+            return atLeast(
+                    0.5,
+                    timed / (double) crowd(worlds, 16, 5, EXCLUSIVE, PATIENT).holds(),
+                    "timed over patient holds");
+        }
+    },
+    DISTANT_WRITER_PASSES_READERS {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            return distantWait(worlds, EXCLUSIVE, SHARED);
+        }
+    },
+    DISTANT_READER_JOINS_READERS {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            return distantWait(worlds, SHARED, SHARED);
+        }
+    },
+    DISTANT_WRITER_PASSES_A_BUSY_ONE {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            return distantWait(worlds, EXCLUSIVE, EXCLUSIVE);
+        }
+    },
+    /** A distant client dies as soon as it has asked the others to stand back. */
+    DEAD_CLIENT_STOPS_NOBODY {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            try (ProgressWorld world = worlds.get()) {
+                world.killClientsThatKnock();
+                world.repeat(1, 1, client -> client.use(EXCLUSIVE, PATIENT, WORK));
+                world.run(100);
+                world.threads.execute(() -> world.open(40, Duration.ofHours(1)).use(EXCLUSIVE, PATIENT, WORK));
+                world.run(3_000);
+                assertThat(world.hasKnock()).as("a knock is left").isFalse();
+                return atLeast(10, (double) world.run(500).holds(), "holds in half a second");
+            }
+        }
+    },
+    LOCK_IS_BACK_WITH_THE_STORE {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            try (ProgressWorld world = worlds.get()) {
+                world.repeat(4, 5, client -> client.use(EXCLUSIVE, PATIENT, WORK));
+                world.run(500);
+                world.setDown(true);
+                world.run(world.random.between(1_000, 17_000));
+                world.setDown(false);
+                return atLeast(1, (double) world.run(2_000).holds(), "holds within two seconds");
+            }
+        }
+    },
+    /** A hundred clients want the lock at once, and their requests make the store slow. Needs a feed. */
+    BURST_ON_A_BUSY_STORE_IS_CHEAP {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            try (ProgressWorld world = worlds.get()) {
+                world.limitRequestsPerSecond(300);
+                world.threads.execute(() -> world.open(0, Duration.ofHours(1)).use(EXCLUSIVE, PATIENT, 5_000));
+                world.run(100);
+                for (int i = 0; i < 100; i++) {
+                    world.threads.execute(() -> {
+                        ProgressClient client = world.open(1, Duration.ofHours(1));
+                        while (!client.use(EXCLUSIVE, 10 * PATIENT, WORK)) {
+                            world.pause(200);
+                        }
+                    });
+                }
+                Tally tally = world.run(PATIENT);
+                assertThat(tally.holds()).as("holds").isEqualTo(100);
+                return atMost(50, tally.requestsPerHold(), "requests for a hold");
+            }
+        }
+    },
+    HAND_OVER_IS_QUICK {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            return atMost(25, crowd(worlds, 4, 1, EXCLUSIVE, PATIENT).gapMillis(), "milliseconds between holds");
+        }
+    },
+    HAND_OVER_IS_CHEAP {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            return atMost(12, crowd(worlds, 32, 1, EXCLUSIVE, PATIENT).requestsPerHold(), "requests for a hold");
+        }
+    },
+    READERS_ARE_CHEAP {
+        @Override
+        double run(Supplier<ProgressWorld> worlds) {
+            return atMost(12, crowd(worlds, 32, 1, SHARED, PATIENT).requestsPerHold(), "requests for a hold");
+        }
+    };
+
+    private static final Demand EXCLUSIVE = Demand.exclusive();
+    private static final Demand SHARED = Demand.of(LockMode.SHARED);
+    private static final long PATIENT = 60_000;
+    private static final long WORK = 5;
+    private static final int MAX_WAIT = 4_000;
+
+    abstract double run(Supplier<ProgressWorld> worlds);
+
+    double run(long seed, Store store, Bug bug) {
+        return run(() -> new ProgressWorld(seed, store, bug));
+    }
+
+    /** Measures a crowd after a first hold has let its queue form. */
+    private static Tally crowd(Supplier<ProgressWorld> worlds, int size, long roundTrip, Demand demand, long wait) {
+        try (ProgressWorld world = worlds.get()) {
+            world.threads.execute(() -> world.open(0, Duration.ofHours(1)).use(EXCLUSIVE, PATIENT, 300));
+            world.repeat(size, roundTrip, client -> {
+                world.pause(20);
+                client.use(demand, wait, WORK);
+            });
+            world.run(demand.isExclusive() ? 2_500 : 1_000);
+            return world.run(demand.isExclusive() ? 4_000 : 1_000);
+        }
+    }
+
+    private static double distantWait(Supplier<ProgressWorld> worlds, Demand distant, Demand near) {
+        try (ProgressWorld world = worlds.get()) {
+            world.repeat(near.isExclusive() ? 1 : 12, 1, client -> {
+                client.use(near, PATIENT, near.isExclusive() ? WORK : 20);
+                world.pause(near.isExclusive() ? 0 : 40);
+            });
+            world.run(200);
+            AtomicBoolean granted = new AtomicBoolean();
+            long roundTrip = world.random.between(20, 100);
+            world.threads.execute(
+                    () -> granted.set(world.open(roundTrip, Duration.ofHours(1)).acquire(distant, PATIENT)));
+            int waited = 0;
+            for (; !granted.get() && waited <= MAX_WAIT; waited += 50) {
+                world.run(50);
+            }
+            return atMost(MAX_WAIT, waited, "milliseconds until the grant");
+        }
+    }
+
+    private static double atLeast(double least, double measured, String what) {
+        assertThat(measured).as(what).isGreaterThanOrEqualTo(least);
+        return measured;
+    }
+
+    private static double atMost(double most, double measured, String what) {
+        assertThat(measured).as(what).isLessThanOrEqualTo(most);
+        return measured;
+    }
+}

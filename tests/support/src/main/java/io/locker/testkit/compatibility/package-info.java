@@ -1,5 +1,0 @@
-/** Checks that a change keeps existing programs and stored data working. */
-@NullMarked
-package io.locker.testkit.compatibility;
-
-import org.jspecify.annotations.NullMarked;

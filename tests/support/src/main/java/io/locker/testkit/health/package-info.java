@@ -1,5 +1,0 @@
-/** The contract for the answers of {@code locker doctor}. */
-@NullMarked
-package io.locker.testkit.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The outage contract: what clients survive when the network or a real server fails. */
-@NullMarked
-package io.locker.testkit.outage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The contract that asks whether anybody gets the lock. */
-@NullMarked
-package io.locker.testkit.progress;
-
-import org.jspecify.annotations.NullMarked;

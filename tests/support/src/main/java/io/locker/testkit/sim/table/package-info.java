@@ -1,5 +1,0 @@
-/** Simulated worlds with one lock table: processes follow one log, or ask one service. */
-@NullMarked
-package io.locker.testkit.sim.table;
-
-import org.jspecify.annotations.NullMarked;

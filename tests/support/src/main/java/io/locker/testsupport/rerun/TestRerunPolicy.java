@@ -1,0 +1,116 @@
+package io.locker.testsupport.rerun;
+
+import io.locker.testkit.PauseMeter;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.UniqueId;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Lets the build rerun a failed test only if it {@linkplain Timeouts timed out} while the machine was measurably
+ * stalled. Any other failed test fails again without being run.
+ *
+ * <p>JUnit registers this class as a listener, which records and prints failures, and as an extension, which refuses
+ * reruns.
+ */
+public final class TestRerunPolicy implements TestExecutionListener, BeforeAllCallback, BeforeEachCallback {
+
+    /** The total of the pauses during a test from which the machine counts as stalled. */
+    static final Duration MIN_STALL = Duration.ofSeconds(1);
+
+    /** The failures that forbid a rerun. They are static, because the listener and the extension are two instances. */
+    private static final Map<UniqueId, Throwable> FINAL_FAILURES = new ConcurrentHashMap<>();
+
+    private static final Map<String, Long> START_TIMES = new ConcurrentHashMap<>();
+
+    private final LongFunction<Duration> stallSince;
+    private final Consumer<String> console;
+
+    private static final class RerunRefused extends AssertionError {
+        private static final long serialVersionUID = 1L;
+
+        RerunRefused(Throwable failure) {
+            super("The test is not rerun, because its failure was not a timeout on a stalled machine.", failure);
+        }
+    }
+
+    /** Creates the policy; called by {@link java.util.ServiceLoader}. */
+    public TestRerunPolicy() {
+        this(PauseMeter::since, text -> System.out.println(text));
+    }
+
+    TestRerunPolicy(LongFunction<Duration> stallSince, Consumer<String> console) {
+        this.stallSince = stallSince;
+        this.console = console;
+    }
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        PauseMeter.start();
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        START_TIMES.put(test.getUniqueId(), System.nanoTime());
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        Long started = START_TIMES.remove(test.getUniqueId());
+        if (result.getStatus() != TestExecutionResult.Status.FAILED) {
+            return;
+        }
+        if (result.getThrowable().orElse(null) instanceof RerunRefused) {
+            return;
+        }
+        Throwable failure = result.getThrowable().orElseGet(AssertionError::new);
+        Duration stall = started == null ? Duration.ZERO : stallSince.apply(started);
+        boolean timedOut = Timeouts.isTimeout(failure);
+        StringWriter trace = new StringWriter();
+        failure.printStackTrace(new PrintWriter(trace));
+        console.accept("A test failed. test=" + test.getUniqueId() + " timedOut=" + timedOut + " machineStalled="
+                + stall.toMillis() + "ms" + System.lineSeparator() + trace);
+        if (!timedOut || stall.compareTo(MIN_STALL) < 0) {
+            FINAL_FAILURES.putIfAbsent(test.getUniqueIdObject(), failure);
+        }
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        refuseRerunOf(UniqueId.parse(context.getUniqueId())::equals);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        // A stall while the test waited for its turn did not affect it.
+        START_TIMES.replace(context.getUniqueId(), System.nanoTime());
+        UniqueId test = UniqueId.parse(context.getUniqueId());
+        // A dynamic test has no callback of its own, and neither has the source of a parameterized test.
+        refuseRerunOf(failed -> failed.hasPrefix(test) || test.hasPrefix(failed));
+    }
+
+    private static void refuseRerunOf(Predicate<UniqueId> tests) {
+        FINAL_FAILURES.forEach((test, failure) -> {
+            if (tests.test(test)) {
+                throw new RerunRefused(failure);
+            }
+        });
+    }
+
+    /** Forgets the failures of the tests in one class. */
+    static void forget(Class<?> tests) {
+        FINAL_FAILURES.keySet().removeIf(test -> test.toString().contains(tests.getName()));
+    }
+}

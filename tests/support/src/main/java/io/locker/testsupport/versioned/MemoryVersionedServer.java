@@ -1,0 +1,221 @@
+package io.locker.testsupport.versioned;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.locker.api.BackendUnavailableException;
+import io.locker.spi.ChangeFeed;
+import io.locker.spi.ServerClock;
+import io.locker.spi.TimeSource;
+import io.locker.spi.VersionedStore;
+import io.locker.spi.VersionedStore.Item;
+import io.locker.testkit.VersionedStoreSubject;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** A server for {@link VersionedStore}s in this process. Its versions depend on the value alone, like ETags. */
+public final class MemoryVersionedServer implements VersionedStoreSubject {
+    /** The size limit of a value. */
+    public static final int MAX_VALUE_BYTES = 256 * 1024;
+
+    /** What the server offers besides the four operations. */
+    public enum Feature {
+        /** Every response has the time in whole seconds. */
+        CLOCK,
+        /** The time takes a request of its own. */
+        CLOCK_ON_REQUEST,
+        /** A change feed. */
+        FEED,
+        /** Several keys in one read. */
+        BATCHES,
+        /** Scans in another order than that of the keys. */
+        UNORDERED
+    }
+
+    private final TimeSource time;
+    private final Set<Feature> features;
+    private final Instant epoch;
+    private final AtomicLong jumpedNanos = new AtomicLong();
+    private final NavigableMap<String, Item> items = new TreeMap<>();
+    private final Map<String, ChangeFeed.Listener> listeners = new ConcurrentHashMap<>();
+
+    /** Creates an empty server, whose clock starts at the time of day and advances with the given one. */
+    public MemoryVersionedServer(TimeSource time, Feature... features) {
+        this.time = time;
+        this.features = Set.of(features);
+        epoch = Instant.now().minusNanos(time.nanos());
+    }
+
+    /** Sets the server's clock forward or back. */
+    public void jump(Duration by) {
+        jumpedNanos.addAndGet(by.toNanos());
+    }
+
+    /** Returns a back-up of all items. */
+    public NavigableMap<String, Item> items() {
+        synchronized (items) {
+            return new TreeMap<>(items);
+        }
+    }
+
+    /** Replaces all items. */
+    public void restore(Map<String, Item> backUp) {
+        synchronized (items) {
+            items.clear();
+            items.putAll(backUp);
+        }
+    }
+
+    /** Returns the current subscribers of the feed. */
+    public Set<String> subscribers() {
+        return Set.copyOf(listeners.keySet());
+    }
+
+    @Override
+    public VersionedStore connect(TimeSource clientTime) {
+        return new Connection(new ServerClock(clientTime, Duration.ofSeconds(1)));
+    }
+
+    private final class Connection implements VersionedStore {
+        private final ServerClock clock;
+        private volatile boolean closed;
+
+        Connection(ServerClock clock) {
+            this.clock = clock;
+        }
+
+        private <T> T request(Supplier<T> operation) {
+            if (closed) {
+                throw new BackendUnavailableException("The connection is closed.", null);
+            }
+            if (features.contains(Feature.CLOCK)) {
+                observeTime();
+            }
+            synchronized (items) {
+                return operation.get();
+            }
+        }
+
+        private void observeTime() {
+            long sentAt = clock.nanos();
+            clock.observe(epoch.plusNanos(time.nanos() + jumpedNanos.get()).truncatedTo(ChronoUnit.SECONDS), sentAt);
+        }
+
+        @Override
+        public Optional<Item> get(String key, Duration timeout) {
+            return request(() -> Optional.ofNullable(items.get(key)));
+        }
+
+        @Override
+        public Optional<String> put(Put put, Duration timeout) {
+            if (put.value().getBytes(UTF_8).length > MAX_VALUE_BYTES) {
+                throw new AssertionError("The value is too large. key=" + put.key());
+            }
+            Optional<String> version = request(() -> {
+                Item old = items.get(put.key());
+                if (!Objects.equals(old == null ? null : old.version(), put.expectedVersion())) {
+                    return Optional.empty();
+                }
+                items.put(put.key(), new Item(put.key(), put.value(), put.value()));
+                return Optional.of(put.value());
+            });
+            if (version.isPresent()) {
+                put.subscribers().stream()
+                        .flatMap(subscriber -> Optional.ofNullable(listeners.get(subscriber)).stream())
+                        .forEach(listener -> listener.changed(put.key()));
+            }
+            return version;
+        }
+
+        @Override
+        public boolean delete(String key, String expectedVersion, Duration timeout) {
+            return request(() -> items.remove(key, new Item(key, expectedVersion, expectedVersion)));
+        }
+
+        @Override
+        public List<Item> list(String prefix, String after, int limit, Duration timeout) {
+            boolean fromPrefix = after.compareTo(prefix) < 0;
+            return request(() -> items.tailMap(fromPrefix ? prefix : after, fromPrefix).values().stream()
+                    .takeWhile(item -> item.key().startsWith(prefix))
+                    .limit(limit)
+                    .toList());
+        }
+
+        @Override
+        public boolean hasKeyOrder() {
+            return !features.contains(Feature.UNORDERED);
+        }
+
+        @Override
+        public ScanPage scan(String prefix, String cursor, int limit, Duration timeout) {
+            if (hasKeyOrder()) {
+                return VersionedStore.super.scan(prefix, cursor, limit, timeout);
+            }
+            List<Item> page =
+                    request(() -> items
+                            .subMap(prefix, true, cursor.isEmpty() ? prefix + "~" : cursor, false)
+                            .descendingMap()
+                            .values()
+                            .stream()
+                            .limit(limit)
+                            .toList());
+            return new ScanPage(
+                    page, page.size() < limit ? "" : page.get(limit - 1).key());
+        }
+
+        @Override
+        public int minBatch() {
+            return features.contains(Feature.BATCHES) ? 2 : Integer.MAX_VALUE;
+        }
+
+        @Override
+        public Map<String, Optional<Item>> getAll(Set<String> keys, Duration timeout) {
+            return request(() ->
+                    keys.stream().collect(Collectors.toMap(key -> key, key -> Optional.ofNullable(items.get(key)))));
+        }
+
+        @Override
+        public int maxValueBytes() {
+            return MAX_VALUE_BYTES;
+        }
+
+        @Override
+        public Optional<ServerClock> clock() {
+            boolean exists = features.contains(Feature.CLOCK) || features.contains(Feature.CLOCK_ON_REQUEST);
+            return exists ? Optional.of(clock) : Optional.empty();
+        }
+
+        @Override
+        public void readClock(Duration timeout) {
+            if (features.contains(Feature.CLOCK_ON_REQUEST)) {
+                observeTime();
+            }
+        }
+
+        @Override
+        public Optional<ChangeFeed> changeFeed() {
+            return features.contains(Feature.FEED) ? Optional.of(this::subscribe) : Optional.empty();
+        }
+
+        private ChangeFeed.Subscription subscribe(String subscriber, ChangeFeed.Listener listener) {
+            listeners.put(subscriber, listener);
+            return () -> listeners.remove(subscriber, listener);
+        }
+
+        @Override
+        public void close() {
+            closed = true;
+        }
+    }
+}
