@@ -1,6 +1,10 @@
 package io.locker.redis;
 
 import io.locker.internal.credentials.PasswordSource;
+import io.locker.redis.address.RedisAddress;
+import io.locker.redis.connection.ConnectionOverrides;
+import io.locker.redis.health.RedisExaminer;
+import io.locker.redis.store.RedisBackend;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
 import io.locker.spi.Checkup;
@@ -66,7 +70,7 @@ public final class RedisBackendProvider implements BackendProvider {
     private static RedisBackend connect(OpenRequest request) {
         RedisAddress address = RedisAddress.of(request.uri(), PasswordSource.of(request));
         RedisBackend backend =
-                RedisBackend.open(address, RedisOptions.defaults(), request.requestTimeout(), request.time());
+                RedisBackend.open(address, ConnectionOverrides.NONE, request.requestTimeout(), request.time());
         // Sentinels and the nodes of a cluster are many, and are set up to know each other.
         if (address.primary() == null && !backend.firstServer().isCluster()) {
             RedisExaminer.primaries(address, request, backend.firstServer()).warnInBackground();

@@ -2,6 +2,13 @@ package io.locker.redis;
 
 import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.SslOptions;
+import io.locker.redis.address.RedisAddress;
+import io.locker.redis.connection.ConnectionOverrides;
+import io.locker.redis.connection.LettuceLoginProvider;
+import io.locker.redis.connection.LettuceSslEngineFactory;
+import io.locker.redis.connection.LoginProvider;
+import io.locker.redis.connection.SslEngineFactory;
+import io.locker.redis.store.RedisBackend;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
@@ -108,16 +115,10 @@ public final class RedisOptions {
         if (!new RedisBackendProvider().schemes().contains(uri.scheme())) {
             throw new IllegalArgumentException("The address must have a Redis scheme, such as redis:. address=" + uri);
         }
-        return RedisBackend.open(RedisAddress.of(uri), this, requestTimeout, TimeSource.system());
+        return RedisBackend.open(RedisAddress.of(uri), overrides(), requestTimeout, TimeSource.system());
     }
 
-    @Nullable
-    SslEngineFactory tls() {
-        return tls;
-    }
-
-    @Nullable
-    LoginProvider credentials(boolean forSentinel) {
-        return forSentinel ? sentinelCredentials : credentials;
+    ConnectionOverrides overrides() {
+        return new ConnectionOverrides(tls, credentials, sentinelCredentials);
     }
 }

@@ -4,7 +4,15 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.credentials.Credentials;
-import io.locker.redis.RedisConnector.ConnectionRequest;
+import io.locker.redis.address.RedisAddress;
+import io.locker.redis.connection.BrokenConnectionException;
+import io.locker.redis.connection.ConnectionOverrides;
+import io.locker.redis.connection.RedisConnection;
+import io.locker.redis.connection.RedisConnector;
+import io.locker.redis.connection.RedisConnector.ConnectionRequest;
+import io.locker.redis.resp.RedisErrorReplyException;
+import io.locker.redis.resp.RedisReply;
+import io.locker.redis.resp.RedisRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
@@ -14,12 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A connection with which tests can send any command to a server, as with {@code redis-cli}. */
-final class RedisConsole implements AutoCloseable {
+public final class RedisConsole implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     /** Never closed; it has no threads. */
     private static final RedisConnector NETWORK =
-            new RedisConnector(null, RedisOptions.defaults(), TimeSource.system());
+            new RedisConnector(null, ConnectionOverrides.NONE, TimeSource.system());
 
     private final RedisConnection wire;
 
@@ -28,27 +36,27 @@ final class RedisConsole implements AutoCloseable {
     }
 
     /** Connects to the first server that an address names. */
-    static RedisConsole of(String url) {
+    public static RedisConsole of(String url) {
         RedisAddress location = RedisAddress.of(BackendUri.parse(url));
         return of(location.nodes().get(0));
     }
 
-    static RedisConsole of(HostPort node) {
+    public static RedisConsole of(HostPort node) {
         return new RedisConsole(connect(node));
     }
 
-    static RedisConnection connect(HostPort node) {
+    public static RedisConnection connect(HostPort node) {
         return NETWORK.connect(
                 node,
                 new ConnectionRequest(Credentials.NONE, 0, RedisConnector.Purpose.REQUESTS),
                 System.nanoTime() + PATIENCE.toNanos());
     }
 
-    static RedisConsole of(int port) {
+    public static RedisConsole of(int port) {
         return of(new HostPort("127.0.0.1", port));
     }
 
-    RedisReply ask(String... args) {
+    public RedisReply ask(String... args) {
         try {
             return new RedisReply(wire.ask(request(args), System.nanoTime() + PATIENCE.toNanos()));
         } catch (BrokenConnectionException | RedisErrorReplyException e) {
@@ -65,7 +73,7 @@ final class RedisConsole implements AutoCloseable {
     }
 
     /** The keys that match a pattern; only servers for tests are small enough for that. */
-    List<String> keys(String pattern) {
+    public List<String> keys(String pattern) {
         RedisReply said = ask("KEYS", pattern);
         List<String> keys = new ArrayList<>();
         for (int at = 0; at < said.list().size(); at++) {

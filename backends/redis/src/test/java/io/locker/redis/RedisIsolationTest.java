@@ -46,7 +46,7 @@ final class RedisIsolationTest {
     @Test
     void noClassOfAnotherClientIsLoadedEvenIfItIsThere() {
         assertThat(run("-verbose:class", "-cp", System.getProperty("java.class.path")))
-                .contains("io.locker.redis.RespDecoder", "done in")
+                .contains("io.locker.redis.resp.RespDecoder", "done in")
                 .doesNotContain("io.lettuce.", "io.netty.", "reactor.core.", "redis.clients.");
     }
 

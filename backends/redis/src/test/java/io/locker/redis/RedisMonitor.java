@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Records every request that clients send to a server, as the server's MONITOR command reports it. */
-final class RedisMonitor implements AutoCloseable {
+public final class RedisMonitor implements AutoCloseable {
     /** The request by which a session stays alive. */
     static final String HEARTBEAT = "heartbeat";
 
@@ -30,7 +30,7 @@ final class RedisMonitor implements AutoCloseable {
         this.console = console;
     }
 
-    static RedisMonitor of(int port) throws IOException {
+    public static RedisMonitor of(int port) throws IOException {
         RedisMonitor monitor =
                 new RedisMonitor(new Socket(InetAddress.getLoopbackAddress(), port), RedisConsole.of(port));
         monitor.socket.getOutputStream().write("MONITOR\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -53,7 +53,7 @@ final class RedisMonitor implements AutoCloseable {
     }
 
     /** Returns the command names of the clients' requests, excluding commands run by scripts. */
-    List<String> requests() {
+    public List<String> requests() {
         catchUp();
         return seen.stream()
                 .filter(line -> !line.contains(" lua] ") && !line.contains("\"ECHO\""))

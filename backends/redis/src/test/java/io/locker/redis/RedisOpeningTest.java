@@ -3,6 +3,7 @@ package io.locker.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.redis.topology.RedisPrimaryFinder;
 import io.locker.spi.HostPort;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;

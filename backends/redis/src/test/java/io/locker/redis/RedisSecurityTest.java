@@ -11,6 +11,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
+import io.locker.redis.resp.Utf8;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.RedisLaunchConfig;
@@ -149,7 +150,7 @@ final class RedisSecurityTest {
                         task -> new Thread(task).start());
                 plain.setSoTimeout((int) Await.EVENTUALLY.toMillis());
                 try (Socket client = plain.accept()) {
-                    client.getOutputStream().write(RedisKeys.bytes("-ERR unknown command\r\n"));
+                    client.getOutputStream().write(Utf8.bytes("-ERR unknown command\r\n"));
 
                     assertThat(opening.join()).hasMessageContaining("responded without TLS; try redis://");
                 }

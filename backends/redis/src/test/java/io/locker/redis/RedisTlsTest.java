@@ -7,6 +7,7 @@ import io.lettuce.core.SslOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockName;
 import io.locker.internal.tls.TlsOptions;
+import io.locker.redis.connection.RedisConnector;
 import io.locker.spi.HostPort;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
@@ -175,7 +176,7 @@ final class RedisTlsTest {
                 RedisOptions.defaults(),
                 lettuces(new SSLParameters()),
                 RedisOptions.defaults().withSslContext(context, new SSLParameters()))) {
-            try (RedisConnector connector = new RedisConnector(address, options, TimeSource.system())) {
+            try (RedisConnector connector = new RedisConnector(address, options.overrides(), TimeSource.system())) {
                 SSLEngine engine = Objects.requireNonNull(connector.engine(new HostPort("cache.example.org", 6380)));
                 ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
 

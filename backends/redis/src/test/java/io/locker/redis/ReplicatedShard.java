@@ -1,5 +1,6 @@
 package io.locker.redis;
 
+import io.locker.redis.resp.RedisReply;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.RedisLaunchConfig;
 import io.locker.testsupport.server.TestServer;

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The system's clock, which a test can move ahead instead of waiting. Timers that are already set do not move. */
-final class SkippingTime implements TimeSource {
+public final class SkippingTime implements TimeSource {
     private final AtomicLong skipped = new AtomicLong();
 
-    void skip(Duration time) {
+    public void skip(Duration time) {
         skipped.addAndGet(time.toNanos());
     }
 

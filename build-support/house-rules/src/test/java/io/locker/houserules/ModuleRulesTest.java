@@ -89,6 +89,15 @@ class ModuleRulesTest {
         }
 
         @Test
+        void eachRedisPackageUsesOnlyThoseBelowIt() {
+            List<String> layers = List.of("transport", "resp", "address", "connection", "topology", "store", "health");
+            for (int i = 0; i < layers.size(); i++) {
+                rules.looksOnlyInto("redis", layers.get(i), layers.subList(0, i))
+                        .check(CLASSES);
+            }
+        }
+
+        @Test
         void aBackendHasAtMostTwoPublicTypes() {
             assertThat(rules.backendsShowLittle(CLASSES)).isEmpty();
         }

@@ -1,0 +1,65 @@
+package io.locker.redis.address;
+
+import io.locker.api.LockName;
+import io.locker.redis.resp.Utf8;
+import java.util.Arrays;
+import java.util.List;
+
+/**
+ * The keys of one store. All have its prefix in braces, so that a cluster keeps them in one slot, where one script may
+ * use them together.
+ */
+public final class RedisKeys {
+    private final String tag;
+    private final byte[] revision;
+    private final byte[] names;
+    private final byte[] hashes;
+
+    public RedisKeys(String keyPrefix, String prefix) {
+        tag = keyPrefix + "{" + prefix + "}:";
+        revision = Utf8.bytes(tag + "revision");
+        names = Utf8.bytes(tag + "names");
+        hashes = Utf8.bytes(tag + "l:");
+    }
+
+    /** Returns the key of the revision counter, which is the only permanent key. */
+    public byte[] revision() {
+        return revision;
+    }
+
+    /** Returns the key of the index of all locks that have a document or requests. */
+    public byte[] names() {
+        return names;
+    }
+
+    /** Returns the leading keys of a script call for one lock. */
+    public List<byte[]> of(LockName name) {
+        return List.of(hash(Utf8.bytes(name.value())), revision, names);
+    }
+
+    /** The key of a lock, from the bytes of its name. */
+    public byte[] hash(byte[] name) {
+        byte[] key = Arrays.copyOf(hashes, hashes.length + name.length);
+        System.arraycopy(name, 0, key, hashes.length, name.length);
+        return key;
+    }
+
+    /** Returns the leading keys of a script call that concerns no particular lock. */
+    public List<byte[]> ofNoLock() {
+        return List.of(revision, revision, names);
+    }
+
+    public byte[] session(String id) {
+        return Utf8.bytes(tag + "s:" + id);
+    }
+
+    /** The channel of a session. */
+    public String channel(String id) {
+        return channels() + id;
+    }
+
+    /** Returns the common prefix of all sessions' channels. */
+    public String channels() {
+        return tag + "w:";
+    }
+}

@@ -1,0 +1,145 @@
+package io.locker.redis.store;
+
+import io.locker.redis.address.RedisKeys;
+import io.locker.redis.connection.BrokenConnectionException;
+import io.locker.redis.connection.PendingRedisRequest;
+import io.locker.redis.connection.RedisConnection;
+import io.locker.redis.connection.RedisErrors;
+import io.locker.redis.connection.RedisErrors.Verdict;
+import io.locker.redis.resp.RedisErrorReplyException;
+import io.locker.redis.resp.RedisReply;
+import io.locker.redis.resp.RedisRequest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets concurrent callers share one call of a script that serves several locks.
+ *
+ * <p>A call accepts further locks until the {@code RedisPipeline} writes it. So no caller waits for a timer, and calls
+ * grow only while other callers are busy. All keys of a store are in one slot.
+ */
+final class SharedScriptCalls {
+    /** Redis serves no other client during a script. */
+    private static final int MOST_LOCKS = 64;
+
+    private static final byte[] NO_NAME = {};
+    private static final byte[] UNCONFIRMED = {'0'};
+
+    private final RedisLuaScript script;
+    private final List<byte[]> commonKeys;
+    private volatile @Nullable Call latest;
+
+    /** One lock's part of a call: the key of its hash, its name, and the script's argument for it. */
+    static final class Part {
+        private final byte[] key;
+        private final byte[] name;
+        private final byte[] argument;
+
+        Part(byte[] key, byte[] name, byte[] argument) {
+            this.key = key;
+            this.name = name;
+            this.argument = argument;
+        }
+    }
+
+    /** The script's time, and its result for one lock. */
+    record Result(long now, RedisReply reply) {}
+
+    /** A part with its place in the call, counted from 1, and the parts before it. */
+    private record Joined(Part part, int place, @Nullable Joined previous) {
+        boolean hasRoomFor(Part other) {
+            for (Joined joined = this; joined != null; joined = joined.previous) {
+                if (Arrays.equals(joined.part.name, other.name)) {
+                    return false;
+                }
+            }
+            return place < MOST_LOCKS;
+        }
+    }
+
+    SharedScriptCalls(RedisLuaScript script, RedisKeys keys) {
+        this.script = script;
+        commonKeys = keys.ofNoLock();
+    }
+
+    /** Runs the script for one lock. A refusal may be due to another lock, so the caller then tries alone. */
+    Result run(RedisConnection wire, Part part, long deadline)
+            throws BrokenConnectionException, RedisErrorReplyException {
+        Call call = latest;
+        int place = call == null || !call.wire.equals(wire) ? 0 : call.join(part);
+        if (call == null || place == 0) {
+            call = new Call(wire, script.beginCall(), part);
+            place = 1;
+            latest = call;
+            wire.send(call);
+        }
+        try {
+            return result(new RedisReply(wire.await(call, deadline)), place);
+        } catch (RedisErrorReplyException refusal) {
+            Verdict verdict = RedisErrors.verdict(refusal);
+            if (!refusal.is("NOSCRIPT") && (verdict == Verdict.UNCLEAR || verdict == Verdict.FORBIDDEN)) {
+                throw refusal;
+            }
+            List<byte[]> keys = new ArrayList<>(commonKeys);
+            keys.add(part.key);
+            return result(script.run(wire, keys, List.of(NO_NAME, UNCONFIRMED, part.name, part.argument), deadline), 1);
+        }
+    }
+
+    private static Result result(RedisReply all, int place) {
+        return new Result(all.at(0).number(), all.at(place));
+    }
+
+    /** Takes no lock, because a caller that loses its processor must not hold up the thread that writes. */
+    private final class Call extends PendingRedisRequest {
+        private final RedisConnection wire;
+        private final RedisRequest request;
+
+        /** Null once the call is being written. */
+        private final AtomicReference<@Nullable Joined> last;
+
+        Call(RedisConnection wire, RedisRequest request, Part first) {
+            super(request);
+            this.wire = wire;
+            this.request = request;
+            last = new AtomicReference<>(new Joined(first, 1, null));
+        }
+
+        /** Adds a part, and returns its place; 0 if it needs another call. */
+        int join(Part part) {
+            while (true) {
+                Joined before = last.get();
+                if (before == null || !before.hasRoomFor(part)) {
+                    return 0;
+                }
+                if (last.compareAndSet(before, new Joined(part, before.place + 1, before))) {
+                    return before.place + 1;
+                }
+            }
+        }
+
+        @Override
+        public RedisRequest seal() {
+            Joined all = last.getAndSet(null);
+            if (all != null) {
+                Part[] parts = new Part[all.place];
+                for (Joined joined = all; joined != null; joined = joined.previous) {
+                    parts[joined.place - 1] = joined.part;
+                }
+                request.add(commonKeys.size() + (long) parts.length);
+                commonKeys.forEach(request::add);
+                for (Part part : parts) {
+                    request.add(part.key);
+                }
+                request.add(NO_NAME).add(UNCONFIRMED);
+                for (Part part : parts) {
+                    request.add(part.name).add(part.argument);
+                }
+            }
+            return request;
+        }
+    }
+}

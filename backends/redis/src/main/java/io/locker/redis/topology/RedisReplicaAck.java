@@ -1,0 +1,83 @@
+package io.locker.redis.topology;
+
+import io.locker.redis.connection.BrokenConnectionException;
+import io.locker.redis.connection.BrokenConnectionException.DeliveryStatus;
+import io.locker.redis.connection.RedisConnection;
+import io.locker.redis.resp.RedisErrorReplyException;
+import io.locker.redis.resp.RedisRequest;
+import io.locker.spi.TimeSource;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Waits for replicas to acknowledge the writes of one connection.
+ *
+ * <p>During a WAIT, Redis handles no other request of that connection. Callers that arrive meanwhile therefore share
+ * the next WAIT, which covers all their earlier writes.
+ */
+public final class RedisReplicaAck {
+    private final RedisConnection wire;
+    private final TimeSource time;
+    private final Confirmation confirmation;
+    private final ReentrantLock mutex = new ReentrantLock();
+    private CompletableFuture<Long> underWay = CompletableFuture.completedFuture(0L);
+    private @Nullable CompletableFuture<Long> gathering;
+
+    /**
+     * The required confirmation.
+     *
+     * @param replicas how many replicas must confirm; 0 for none
+     * @param within how long to wait for them
+     */
+    public record Confirmation(int replicas, Duration within) {}
+
+    RedisReplicaAck(RedisConnection wire, Confirmation confirmation, TimeSource time) {
+        this.wire = wire;
+        this.confirmation = confirmation;
+        this.time = time;
+    }
+
+    /** Waits until enough replicas have all of this thread's writes; returns false if too few confirm in time. */
+    public boolean confirm(long deadline) throws BrokenConnectionException {
+        CompletableFuture<Long> before;
+        CompletableFuture<Long> mine;
+        boolean asks;
+        mutex.lock();
+        try {
+            before = underWay;
+            asks = gathering == null;
+            mine = gathering == null ? new CompletableFuture<>() : gathering;
+            gathering = mine;
+        } finally {
+            mutex.unlock();
+        }
+        if (asks) {
+            time.await(deadline, before);
+            ask(mine, deadline);
+        }
+        if (!time.await(deadline, mine)) {
+            throw new BrokenConnectionException(DeliveryStatus.TIMED_OUT, null);
+        }
+        return mine.join() >= confirmation.replicas;
+    }
+
+    private void ask(CompletableFuture<Long> mine, long deadline) {
+        mutex.lock();
+        try {
+            underWay = mine;
+            gathering = null;
+        } finally {
+            mutex.unlock();
+        }
+        try {
+            RedisRequest request =
+                    new RedisRequest("WAIT").add(confirmation.replicas).add(confirmation.within.toMillis());
+            mine.complete((Long) wire.ask(request, deadline));
+        } catch (BrokenConnectionException | RedisErrorReplyException e) {
+            // Tell the callers that share this WAIT that no replica is known to have their writes.
+            mine.complete(-1L);
+        }
+    }
+}
