@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 public final class BackendUnavailableException extends LockException {
     private static final long serialVersionUID = 1L;
 
-    /** The maximum number of causes to examine, because a chain of causes may be cyclic. */
-    private static final int DEEPEST = 20;
-
     private final boolean lasts;
 
     /**
@@ -23,23 +20,36 @@ public final class BackendUnavailableException extends LockException {
      * @param cause the error from the driver, or null
      */
     public BackendUnavailableException(String message, @Nullable Throwable cause) {
-        this(message, cause, false);
+        this(message, cause, false, false);
     }
 
-    private BackendUnavailableException(String message, @Nullable Throwable cause, boolean lasts) {
-        super(message, Effect.NOTHING_CHANGED, cause);
+    private BackendUnavailableException(
+            String message, @Nullable Throwable cause, boolean lasts, boolean loginRefused) {
+        super(message, Effect.NOTHING_CHANGED, cause, loginRefused);
         this.lasts = lasts;
     }
 
     /**
-     * Creates an exception for a permanent failure, such as a wrong password. A waiting acquire does not retry it.
+     * Creates an exception for a permanent failure, such as a wrong setting. A waiting acquire does not retry it.
      *
      * @param message the detail message: a fixed sentence, followed by {@code key=value} fields
      * @param cause the error from the driver, or null
      * @return the exception
      */
     public static BackendUnavailableException lasting(String message, @Nullable Throwable cause) {
-        return new BackendUnavailableException(message, cause, true);
+        return new BackendUnavailableException(message, cause, true, false);
+    }
+
+    /**
+     * Creates an exception for a {@linkplain #isLoginRefused() refused login}, which is a {@linkplain #lasting
+     * permanent failure}.
+     *
+     * @param message the detail message: a fixed sentence, followed by {@code key=value} fields
+     * @param cause the error from the driver, or null
+     * @return the exception
+     */
+    public static BackendUnavailableException refusedLogin(String message, @Nullable Throwable cause) {
+        return new BackendUnavailableException(message, cause, true, true);
     }
 
     /**

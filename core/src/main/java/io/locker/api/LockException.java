@@ -29,11 +29,20 @@ public abstract sealed class LockException extends RuntimeException
         UNKNOWN
     }
 
+    /** The maximum number of causes to examine, because a chain of causes may be cyclic. */
+    static final int DEEPEST = 20;
+
     private final Effect effect;
+    private final boolean loginRefused;
 
     LockException(String message, Effect effect, @Nullable Throwable cause) {
+        this(message, effect, cause, false);
+    }
+
+    LockException(String message, Effect effect, @Nullable Throwable cause, boolean loginRefused) {
         super(Objects.requireNonNull(message, "message"), cause);
         this.effect = effect;
+        this.loginRefused = loginRefused;
     }
 
     /**
@@ -53,5 +62,25 @@ public abstract sealed class LockException extends RuntimeException
      */
     public final boolean retryIsSafe() {
         return effect == Effect.NOTHING_CHANGED;
+    }
+
+    /**
+     * Returns whether the backend has refused this client's login, because the credentials are wrong, expired or
+     * missing. The type of such an exception depends on the backend; this method works on all of them.
+     *
+     * <p>A missing permission is not a refused login, except on ZooKeeper, which reports a wrong password in the same
+     * way. Neither is a failed TLS handshake, or a password file that cannot be read.
+     *
+     * @return true if this exception or one of its causes reports a refused login
+     */
+    public final boolean isLoginRefused() {
+        Throwable cause = this;
+        for (int depth = 0; cause != null && depth < DEEPEST; depth++) {
+            if (cause instanceof LockException known && known.loginRefused) {
+                return true;
+            }
+            cause = cause.getCause();
+        }
+        return false;
     }
 }

@@ -17,6 +17,21 @@ public final class NotPermittedException extends LockException {
      * @param cause the error from the backend, or null
      */
     public NotPermittedException(String message, @Nullable Throwable cause) {
-        super(message, Effect.NOTHING_CHANGED, cause);
+        this(message, cause, false);
+    }
+
+    private NotPermittedException(String message, @Nullable Throwable cause, boolean loginRefused) {
+        super(message, Effect.NOTHING_CHANGED, cause, loginRefused);
+    }
+
+    /**
+     * Creates an exception for a {@linkplain #isLoginRefused() refused login}.
+     *
+     * @param message the detail message: a fixed sentence, followed by {@code key=value} fields
+     * @param cause the error from the backend, or null
+     * @return the exception
+     */
+    public static NotPermittedException refusedLogin(String message, @Nullable Throwable cause) {
+        return new NotPermittedException(message, cause, true);
     }
 }

@@ -151,7 +151,8 @@ public final class Attempt {
     /**
      * Reports that the server has refused the secret given to {@link #loggingIn}.
      *
-     * @param failure a {@linkplain BackendUnavailableException#lasting lasting} failure, or a lack of permission
+     * @param failure a {@linkplain BackendUnavailableException#refusedLogin refused login}, or another permanent
+     *     failure
      * @return that failure, for the store to throw
      */
     public LockException loginRefused(LockException failure) {

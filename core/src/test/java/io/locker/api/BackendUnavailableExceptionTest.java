@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.EOFException;
 import java.net.ConnectException;
 import java.security.cert.CertificateException;
+import java.util.List;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -49,5 +50,24 @@ final class BackendUnavailableExceptionTest {
         one.initCause(new IllegalStateException("other", one));
 
         assertThat(mayPass(one)).isTrue();
+    }
+
+    @Test
+    void aRefusedLoginIsPermanentAndIsRecognizedAmongTheCauses() {
+        for (LockException refusal : List.of(
+                BackendUnavailableException.refusedLogin("a", null), NotPermittedException.refusedLogin("a", null))) {
+            assertThat(mayPass(refusal)).isFalse();
+            assertThat(refusal.isLoginRefused()).isTrue();
+            assertThat(new OutcomeUnknownException("b", new Exception(refusal)).isLoginRefused())
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void anotherPermanentFailureIsNoRefusedLoginEvenIfItsCausesFormACycle() {
+        Exception inner = new Exception("a");
+        LockException failure = BackendUnavailableException.lasting("b", new NotPermittedException("c", inner));
+        inner.initCause(failure);
+        assertThat(failure.isLoginRefused()).isFalse();
     }
 }

@@ -5,6 +5,7 @@ import static io.locker.dynamodb.ScriptedServer.DISCONNECT;
 import static io.locker.dynamodb.ScriptedServer.SILENCE;
 import static io.locker.dynamodb.ScriptedServer.error;
 import static io.locker.testkit.Await.SOON;
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -237,6 +238,7 @@ final class DynamoDbRequestsTest {
         server.next(error(400, "AccessDeniedException"));
 
         assertThatThrownBy(() -> store.put(PUT, SOON))
+                .isNot(REFUSED_LOGIN)
                 .isInstanceOf(NotPermittedException.class)
                 .hasMessageContaining("IAM policy");
     }
@@ -256,6 +258,7 @@ final class DynamoDbRequestsTest {
             assertThatThrownBy(() -> store.put(PUT, SOON))
                     .hasMessageContaining("refused the credentials")
                     .hasMessageNotContaining("said")
+                    .is(REFUSED_LOGIN)
                     .isInstanceOfSatisfying(
                             BackendUnavailableException.class,
                             e -> assertThat(e.mayPass()).isFalse());

@@ -175,7 +175,12 @@ final class EtcdException extends Exception {
             message += address.login().hint();
         }
         if (kind == Kind.DENIED || (kind == Kind.UNAUTHENTICATED && address.login() == null)) {
-            return BackendUnavailableException.lasting(message, new NotPermittedException(message, this));
+            boolean loginRefused = kind == Kind.UNAUTHENTICATED || detail.contains("authentication failed");
+            return BackendUnavailableException.lasting(
+                    message,
+                    loginRefused
+                            ? NotPermittedException.refusedLogin(message, this)
+                            : new NotPermittedException(message, this));
         }
         return kind == Kind.REFUSED || kind == Kind.MEMBER_UNUSABLE || kind == Kind.NO_SPACE
                 ? BackendUnavailableException.lasting(message, this)

@@ -1,5 +1,6 @@
 package io.locker.etcd;
 
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,9 +65,12 @@ final class EtcdSecurityTest {
 
             EtcdTestStore.takeTurns(address);
 
-            EtcdTestStore.assertNotPermitted(server.url(), "requires authentication");
-            EtcdTestStore.assertNotPermitted(address.replace("%40", ""), "Authentication with etcd failed");
-            EtcdTestStore.assertNotPermitted(address + "/elsewhere", "must have a role");
+            EtcdTestStore.assertNotPermitted(server.url(), "requires authentication")
+                    .is(REFUSED_LOGIN);
+            EtcdTestStore.assertNotPermitted(address.replace("%40", ""), "Authentication with etcd failed")
+                    .is(REFUSED_LOGIN);
+            EtcdTestStore.assertNotPermitted(address + "/elsewhere", "must have a role")
+                    .isNot(REFUSED_LOGIN);
             Path padded = Files.writeString(folder.resolve("password"), "secret \n");
             EtcdTestStore.assertNotPermitted(address + "?passwordFile=" + padded, "trailing space");
         }
@@ -138,6 +142,7 @@ final class EtcdSecurityTest {
                 long before = proxy.bytes();
                 for (int call = 0; call < 100; call++) {
                     assertThatThrownBy(() -> store.read(new LockName("a")))
+                            .is(REFUSED_LOGIN)
                             .hasMessageStartingWith("Authentication with etcd failed");
                 }
                 assertThat(proxy.bytes() - before).as("bytes for 100 calls").isLessThan(500);

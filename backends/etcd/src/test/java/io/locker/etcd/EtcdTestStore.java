@@ -83,8 +83,8 @@ final class EtcdTestStore implements StoreSubject {
         }
     }
 
-    static void assertNotPermitted(String address, String sentence) {
-        assertLastingFailure(address, sentence).hasCauseInstanceOf(NotPermittedException.class);
+    static AbstractThrowableAssert<?, ? extends Throwable> assertNotPermitted(String address, String sentence) {
+        return assertLastingFailure(address, sentence).hasCauseInstanceOf(NotPermittedException.class);
     }
 
     static void assertRefusedForGood(String address, String sentence) {

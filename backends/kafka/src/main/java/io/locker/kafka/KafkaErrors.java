@@ -47,19 +47,21 @@ final class KafkaErrors {
     }
 
     private BackendUnavailableException unavailable(String sentence, Throwable cause) {
-        boolean lasts = cause instanceof AuthenticationException
-                || cause instanceof AuthorizationException
+        if (cause instanceof AuthenticationException) {
+            String message = sentence + facts() + access.loginHint();
+            BackendUnavailableException failure = cause instanceof SslAuthenticationException
+                    ? BackendUnavailableException.lasting(message, cause)
+                    : BackendUnavailableException.refusedLogin(message, cause);
+            logins.failed(null, failure);
+            return failure;
+        }
+        boolean lasts = cause instanceof AuthorizationException
                 || cause instanceof InvalidTopicException
                 || cause instanceof RecordTooLargeException
                 || cause instanceof UnsupportedVersionException;
-        String hint = cause instanceof AuthenticationException ? access.loginHint() : "";
-        BackendUnavailableException failure = lasts
-                ? BackendUnavailableException.lasting(sentence + facts() + hint, cause)
+        return lasts
+                ? BackendUnavailableException.lasting(sentence + facts(), cause)
                 : new BackendUnavailableException(sentence + facts(), cause);
-        if (cause instanceof AuthenticationException) {
-            logins.failed(null, failure);
-        }
-        return failure;
     }
 
     /** Returns the exception for a failed append. */

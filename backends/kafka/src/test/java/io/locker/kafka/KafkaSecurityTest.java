@@ -1,5 +1,6 @@
 package io.locker.kafka;
 
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -187,6 +188,7 @@ final class KafkaSecurityTest {
     @Test
     void aWrongPasswordIsReportedAndNotPrinted() {
         assertThatThrownBy(() -> open(address("locker", "mistaken", "locker")).close())
+                .is(REFUSED_LOGIN)
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageStartingWith("Authentication with Kafka failed; check the user name")
                 .satisfies(e -> assertThat(StackTraceText.all(e)).doesNotContain("mistaken"));
@@ -195,6 +197,7 @@ final class KafkaSecurityTest {
     @Test
     void aMissingPermissionIsReported() {
         assertThatThrownBy(() -> open(address("nobody", "nothing", "locker")).close())
+                .isNot(REFUSED_LOGIN)
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageStartingWith("This Kafka user lacks a permission that Locker needs");
     }
@@ -204,6 +207,7 @@ final class KafkaSecurityTest {
         String untrusting = address("locker", SECRET, "locker").replaceAll("&ssl[^&]*", "");
 
         assertThatThrownBy(() -> open(untrusting).close())
+                .isNot(REFUSED_LOGIN)
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageStartingWith("The TLS handshake with Kafka failed");
     }

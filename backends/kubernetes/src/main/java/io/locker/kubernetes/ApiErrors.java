@@ -49,7 +49,7 @@ final class ApiErrors {
         String fields = fields(request) + " status=" + status
                 + (detail.isEmpty() ? "" : " detail=" + detail.substring(0, Math.min(detail.length(), MAX_DETAIL)));
         if (status == 401) {
-            return new NotPermittedException(
+            return NotPermittedException.refusedLogin(
                     "The API server does not accept the token or the client certificate." + fields, null);
         }
         if (status == 403 && detail.contains(" cannot " + request.verb() + " ")) {

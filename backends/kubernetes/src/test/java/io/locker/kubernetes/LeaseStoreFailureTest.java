@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchRuntimeException;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.api.LockException;
 import io.locker.api.NotPermittedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.failure.RetryPolicy;
@@ -105,6 +106,7 @@ final class LeaseStoreFailureTest {
 
         assertThat(failure.getClass().getSimpleName()).isEqualTo(type + "Exception");
         assertThat(RetryPolicy.mayPass(failure)).isEqualTo(passes);
+        assertThat(((LockException) failure).isLoginRefused()).isEqualTo(status == 401);
         assertThat(failure).hasMessageContaining(text).hasMessageNotContaining("first");
         assertThat(server.requests()).hasSize(1);
     }

@@ -121,13 +121,15 @@ record MongoErrors(MongoNamespace namespace, List<ServerDescription> servers, Mo
         if (failure instanceof MongoSecurityException && (DENIED.contains(code) || failure.getCause() == null)) {
             String message = "MongoDB refused the login; check the user, the password and authSource." + fields
                     + source.loginHint();
-            return BackendUnavailableException.lasting(message, new NotPermittedException(message, failure));
+            return BackendUnavailableException.lasting(message, NotPermittedException.refusedLogin(message, failure));
         }
         if (DENIED.contains(code)) {
-            return new NotPermittedException(
+            String message =
                     "MongoDB denied a command; log in as a user with the privileges find, insert, update, remove,"
-                            + " listIndexes and changeStream on the collection." + fields,
-                    failure);
+                            + " listIndexes and changeStream on the collection." + fields;
+            return String.valueOf(failure.getMessage()).contains("requires authentication")
+                    ? NotPermittedException.refusedLogin(message, failure)
+                    : new NotPermittedException(message, failure);
         }
         if (code == DATABASE_DIFFERS_IN_CASE) {
             return BackendUnavailableException.lasting(

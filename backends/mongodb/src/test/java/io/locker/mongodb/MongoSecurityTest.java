@@ -1,6 +1,7 @@
 package io.locker.mongodb;
 
 import static io.locker.api.AcquireOptions.within;
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -99,7 +101,7 @@ final class MongoSecurityTest {
     @ParameterizedTest
     @ValueSource(strings = {"find", "insert", "update", "remove", "listIndexes"})
     void aMissingPrivilegeIsReportedOnOpening(String privilege) {
-        assertRefused(loginWithout(privilege), "with the privileges");
+        assertRefused(loginWithout(privilege), "with the privileges").isNot(REFUSED_LOGIN);
     }
 
     @Test
@@ -121,8 +123,10 @@ final class MongoSecurityTest {
 
     @Test
     void aWrongOrMissingLoginIsRefused() {
-        assertRefused("mongodb://nobody:secret@127.0.0.1:" + server.port(), "refused the login");
-        assertRefused("mongodb://127.0.0.1:" + server.port(), "log in as a user");
+        assertRefused("mongodb://nobody:secret@127.0.0.1:" + server.port(), "refused the login")
+                .is(REFUSED_LOGIN);
+        assertRefused("mongodb://127.0.0.1:" + server.port(), "log in as a user")
+                .is(REFUSED_LOGIN);
     }
 
     /** The driver keeps trying until the timeout, and on a busy machine no handshake may have ended by then. */
@@ -155,8 +159,8 @@ final class MongoSecurityTest {
         }
     }
 
-    private static void assertRefused(String address, String reason) {
-        assertThatThrownBy(() -> MongoTestStore.open(address, TIMEOUT))
+    private static AbstractThrowableAssert<?, ? extends Throwable> assertRefused(String address, String reason) {
+        return assertThatThrownBy(() -> MongoTestStore.open(address, TIMEOUT))
                 .hasMessageContaining(reason)
                 .hasMessageNotContaining(MongoSecuredServer.PASSWORD)
                 .hasMessageNotContaining("$db")

@@ -57,10 +57,11 @@ final class NisAccountClient implements AutoCloseable {
     PasswdEntry checkHeader(Deadline deadline) {
         PasswdEntry header = read(NisAccounts.HEADER, deadline);
         if (!header.gecos().equals(NisAccounts.header(secret)) && !adoptSecret(header::gecos)) {
-            throw new NotPermittedException(
-                    "The accounts were created with another secret, or in another format. address=" + address
-                            + " found=\"" + header.gecos() + "\" expected=\"" + NisAccounts.header(secret) + '"',
-                    null);
+            String message = "The accounts were created with another secret, or in another format. address=" + address
+                    + " found=\"" + header.gecos() + "\" expected=\"" + NisAccounts.header(secret) + '"';
+            throw header.gecos().startsWith(NisAccounts.HEADER_PREFIX)
+                    ? NotPermittedException.refusedLogin(message, null)
+                    : new NotPermittedException(message, null);
         }
         return header;
     }

@@ -20,6 +20,9 @@ public final class NisAccounts {
     /** The account that names the format and the secret. Its content never changes. */
     static final String HEADER = "locker-header";
 
+    /** The text of the header before the fingerprint of the secret. */
+    static final String HEADER_PREFIX = "Locker format 1 secret ";
+
     private static final int FOR_LOCKS = 128;
     private static final int FOR_SESSIONS = 16;
     private static final int GREATEST_ID = 999_999_999;
@@ -53,7 +56,7 @@ public final class NisAccounts {
     }
 
     static String header(AccountPasswordDeriver secret) {
-        return "Locker format 1 secret " + secret.fingerprint();
+        return HEADER_PREFIX + secret.fingerprint();
     }
 
     static Stream<String> forLocks() {

@@ -1,6 +1,7 @@
 package io.locker.nis;
 
 import static io.locker.nis.NisTestDomain.PATIENT;
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -152,7 +153,10 @@ class NisLockTest {
     void aWrongSecretIsRefusedAtStartUp(@TempDir Path folder) throws IOException {
         Path other = Files.writeString(folder.resolve("other"), "x".repeat(32));
 
-        refused(() -> Locker.open(domain.server.url() + "?secretFile=" + other, PATIENT), "another secret");
+        assertThatThrownBy(() -> Locker.open(domain.server.url() + "?secretFile=" + other, PATIENT))
+                .isInstanceOf(NotPermittedException.class)
+                .is(REFUSED_LOGIN)
+                .hasMessageContaining("another secret");
     }
 
     @Test

@@ -41,7 +41,7 @@ final class RabbitErrors {
                     + location.login().user() + where + location.login().hint();
             // A server that is shutting down closes the connection at the same step, without giving a reason.
             return failure instanceof AuthenticationFailureException
-                    ? BackendUnavailableException.lasting(message, failure)
+                    ? BackendUnavailableException.refusedLogin(message, failure)
                     : new BackendUnavailableException(message, failure);
         }
         if (codeOf(failure) == AMQP.NOT_ALLOWED

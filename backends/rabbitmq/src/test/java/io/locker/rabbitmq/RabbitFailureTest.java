@@ -1,6 +1,7 @@
 package io.locker.rabbitmq;
 
 import static io.locker.api.AcquireOptions.within;
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,6 +111,7 @@ final class RabbitFailureTest {
         String uri = "rabbitmq://guest:open-sesame@127.0.0.1:" + server().port() + "/";
 
         assertThatThrownBy(() -> RabbitTestStream.open(uri, Duration.ofSeconds(5)))
+                .is(REFUSED_LOGIN)
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageStartingWith(
                         "Authentication with RabbitMQ failed; check the user name and password. user=guest")
@@ -121,6 +123,7 @@ final class RabbitFailureTest {
         String uri = "rabbitmq://guest:guest@127.0.0.1:" + server().port() + "/nowhere";
 
         assertThatThrownBy(() -> RabbitTestStream.open(uri, Duration.ofSeconds(5)))
+                .isNot(REFUSED_LOGIN)
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageStartingWith(
                         "RabbitMQ has no such virtual host, or this user may not use it. vhost=nowhere");

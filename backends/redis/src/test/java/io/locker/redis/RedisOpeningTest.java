@@ -1,5 +1,6 @@
 package io.locker.redis;
 
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.BackendUnavailableException;
@@ -85,6 +86,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
         useServer("--requirepass", "geheim");
 
         nothingChanged(this::open)
+                .is(REFUSED_LOGIN)
                 .hasMessageStartingWith("Redis requires a password;")
                 .hasMessageContaining("NOAUTH");
     }
@@ -94,6 +96,7 @@ final class RedisOpeningTest extends RedisFaultTestBase {
         useServer("--requirepass", "geheim");
 
         nothingChanged(() -> open(":falsch"))
+                .is(REFUSED_LOGIN)
                 .hasMessageStartingWith("Authentication with Redis failed; check the user name and password.")
                 .message()
                 .doesNotContain("falsch")

@@ -47,6 +47,9 @@ final class RemoteErrors {
 
     private static BackendUnavailableException unavailable(String sentence, HostPort node, Throwable why) {
         String message = sentence + " address=" + node + " detail=" + detail(why);
+        if (Status.fromThrowable(why).getCode() == Status.Code.UNAUTHENTICATED) {
+            return BackendUnavailableException.refusedLogin(message, why);
+        }
         return isFinal(why)
                 ? BackendUnavailableException.lasting(message, why)
                 : new BackendUnavailableException(message, why);

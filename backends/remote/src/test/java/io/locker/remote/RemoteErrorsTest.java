@@ -18,5 +18,6 @@ final class RemoteErrorsTest {
 
         assertThat(RemoteErrors.refused(node, answer).mayPass()).isEqualTo(mayPass);
         assertThat(RemoteErrors.ended(node, answer).mayPass()).isEqualTo(mayPass);
+        assertThat(RemoteErrors.refused(node, answer).isLoginRefused()).isEqualTo(code == Status.Code.UNAUTHENTICATED);
     }
 }

@@ -22,6 +22,7 @@ final class ZooKeeperErrors {
         return code == Code.NONODE || code == Code.NODEEXISTS || code == Code.BADVERSION || code == Code.NOTEMPTY;
     }
 
+    /** ZooKeeper accepts every password as some identity, so a wrong one shows only as a missing permission. */
     private static boolean isDenied(Code code) {
         return switch (code) {
             case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH, INVALIDACL -> true;
@@ -49,7 +50,7 @@ final class ZooKeeperErrors {
             Credentials digest = address.login().digest();
             String message = lasting + fields + (code == Code.NOAUTH && digest != null ? digest.hint() : "");
             return BackendUnavailableException.lasting(
-                    message, isDenied(code) ? new NotPermittedException(message, null) : null);
+                    message, isDenied(code) ? NotPermittedException.refusedLogin(message, null) : null);
         }
         if (code == Code.NONODE) {
             return new BackendUnavailableException(

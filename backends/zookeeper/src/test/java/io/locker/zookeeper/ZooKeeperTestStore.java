@@ -1,6 +1,7 @@
 package io.locker.zookeeper;
 
 import static io.locker.api.AcquireOptions.within;
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -82,11 +83,13 @@ final class ZooKeeperTestStore implements StoreSubject {
     }
 
     static void assertNotPermitted(String address, String sentence) {
-        assertLastingFailure(address, sentence).hasCauseInstanceOf(NotPermittedException.class);
+        assertLastingFailure(address, sentence).is(REFUSED_LOGIN).hasCauseInstanceOf(NotPermittedException.class);
     }
 
     static void assertRefusedForGood(String address, String sentence) {
-        assertLastingFailure(address, sentence).matches(e -> !(e.getCause() instanceof NotPermittedException));
+        assertLastingFailure(address, sentence)
+                .isNot(REFUSED_LOGIN)
+                .matches(e -> !(e.getCause() instanceof NotPermittedException));
     }
 
     private static AbstractThrowableAssert<?, ? extends Throwable> assertLastingFailure(

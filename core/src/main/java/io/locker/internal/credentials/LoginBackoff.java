@@ -74,6 +74,11 @@ public final class LoginBackoff {
     /** Each caller gets its own exception, with its own stack trace. */
     private static LockException repeated(LockException refusal) {
         String message = String.valueOf(refusal.getMessage());
+        if (refusal.isLoginRefused()) {
+            return refusal instanceof NotPermittedException
+                    ? NotPermittedException.refusedLogin(message, refusal.getCause())
+                    : BackendUnavailableException.refusedLogin(message, refusal.getCause());
+        }
         return refusal instanceof NotPermittedException
                 ? new NotPermittedException(message, refusal.getCause())
                 : BackendUnavailableException.lasting(message, refusal.getCause());

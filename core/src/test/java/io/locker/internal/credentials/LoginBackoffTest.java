@@ -77,4 +77,21 @@ final class LoginBackoffTest {
         backoff.failed("old", new BackendUnavailableException("The server is down.", null));
         assertThat(mayLogIn("old")).isTrue();
     }
+
+    @Test
+    void aRepeatedRefusalKeepsItsTypeItsCauseAndWhetherTheLoginWasRefused() {
+        Exception cause = new Exception("from the driver");
+        for (LockException first : List.of(
+                NotPermittedException.refusedLogin("a", cause),
+                BackendUnavailableException.refusedLogin("a", cause),
+                new NotPermittedException("a", cause),
+                BackendUnavailableException.lasting("a", cause))) {
+            backoff.failed("old", first);
+            assertThatThrownBy(() -> backoff.check("old"))
+                    .hasCause(cause)
+                    .isInstanceOfSatisfying(
+                            first.getClass(),
+                            again -> assertThat(again.isLoginRefused()).isEqualTo(first.isLoginRefused()));
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.locker.server.remote;
 
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -206,6 +207,7 @@ class SecuredServerTest {
         String wrong = AuthenticationTokens.random();
 
         assertThatThrownBy(() -> take(at("lockers", "?ca=" + authority.ca() + "&token=" + wrong), "jobs/1"))
+                .is(REFUSED_LOGIN)
                 .isInstanceOf(BackendUnavailableException.class)
                 .hasMessageContaining("The Locker server could not authenticate this client.")
                 .hasMessageNotContaining(wrong);

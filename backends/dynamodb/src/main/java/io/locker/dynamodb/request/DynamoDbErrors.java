@@ -75,7 +75,7 @@ public final class DynamoDbErrors {
             // The server's message is left out, because it can quote a session token.
             String message = "DynamoDB refused the credentials. " + fields;
             return attempt.loginRefused(
-                    BackendUnavailableException.lasting(message, new NotPermittedException(message, null)));
+                    BackendUnavailableException.lasting(message, NotPermittedException.refusedLogin(message, null)));
         }
         if (response.isThrottlingException()) {
             return attempt.retry(new BackendUnavailableException(
@@ -113,7 +113,7 @@ public final class DynamoDbErrors {
                         && response.statusCode() < 500
                         && !response.isThrottlingException()
                         && !code(response).equals("IDPCommunicationError"))) {
-            return BackendUnavailableException.lasting(message, new NotPermittedException(message, failure));
+            return BackendUnavailableException.lasting(message, NotPermittedException.refusedLogin(message, failure));
         }
         boolean outage = hasCause(
                 failure,

@@ -76,8 +76,9 @@ public final class SqlErrors implements RequestRunner.Errors {
     public LockException notConnected(SQLException e) {
         SQLException cause = redacted(e);
         return switch (SqlFailure.of(e)) {
-            case LOGIN_REFUSED, DENIED ->
-                new NotPermittedException("The database refused the login." + fields(cause), cause);
+            case LOGIN_REFUSED ->
+                NotPermittedException.refusedLogin("The database refused the login." + fields(cause), cause);
+            case DENIED -> new NotPermittedException("The database refused the login." + fields(cause), cause);
             case NO_DATABASE, UNKNOWN_DATABASE, NO_SCHEMA, UNUSABLE ->
                 BackendUnavailableException.lasting(
                         "The driver cannot open the database; check the URL." + fields(cause), cause);

@@ -35,8 +35,9 @@ final class MysqlErrors implements RequestRunner.Errors {
     private static final Set<Integer> NO_WRITES = Set.of(READ_ONLY, 1792, 1836);
 
     /** Includes expired passwords (1820, 1862), and accounts that MySQL (3118, 3955) or MariaDB (4151) has locked. */
-    private static final Set<Integer> DENIED =
-            Set.of(1044, 1045, 1130, 1142, 1143, 1227, EXECUTE_DENIED, 1698, 1820, 1862, 3118, 3955, 4151);
+    private static final Set<Integer> LOGIN_REFUSED = Set.of(1045, 1130, 1698, 1820, 1862, 3118, 3955, 4151);
+
+    private static final Set<Integer> NO_PRIVILEGE = Set.of(1044, 1142, 1143, 1227, EXECUTE_DENIED);
 
     private static final Set<Integer> MISSING = Set.of(1146, NO_SUCH_PROCEDURE);
 
@@ -105,10 +106,14 @@ final class MysqlErrors implements RequestRunner.Errors {
         if (isReadOnly(e)) {
             return Fault.READ_ONLY;
         }
-        if (DENIED.contains(e.getErrorCode())) {
+        if (isDenial(e.getErrorCode())) {
             return Fault.DENIED;
         }
         return isUndone(e) ? Fault.FAILED : Fault.BROKEN;
+    }
+
+    private static boolean isDenial(int code) {
+        return LOGIN_REFUSED.contains(code) || NO_PRIVILEGE.contains(code);
     }
 
     @Override
@@ -130,9 +135,11 @@ final class MysqlErrors implements RequestRunner.Errors {
                             + " applied later." + fields,
                     e);
         }
-        if (DENIED.contains(code)) {
-            return new NotPermittedException(
-                    "The MySQL server denied access; check the user, the password and the grants." + fields, e);
+        if (isDenial(code)) {
+            String message = "The MySQL server denied access; check the user, the password and the grants." + fields;
+            return LOGIN_REFUSED.contains(code)
+                    ? NotPermittedException.refusedLogin(message, e)
+                    : new NotPermittedException(message, e);
         }
         boolean lasting = LASTING.contains(code)
                 || isUnsupported(e)
@@ -175,7 +182,7 @@ final class MysqlErrors implements RequestRunner.Errors {
 
     private static boolean isKnown(SQLException e) {
         int code = e.getErrorCode();
-        return isReadOnly(e) || DENIED.contains(code) || MISSING.contains(code) || SENTENCES.containsKey(code);
+        return isReadOnly(e) || isDenial(code) || MISSING.contains(code) || SENTENCES.containsKey(code);
     }
 
     /** Returns whether the server or Druid's wall filter, which reports no state, cannot run a statement at all. */
@@ -187,7 +194,7 @@ final class MysqlErrors implements RequestRunner.Errors {
 
     /** Returns whether a statement would fail again, because it is unsupported, denied or calls a missing function. */
     static boolean isRejected(SQLException e) {
-        return isUnsupported(e) || DENIED.contains(e.getErrorCode()) || MISSING.contains(e.getErrorCode());
+        return isUnsupported(e) || isDenial(e.getErrorCode()) || MISSING.contains(e.getErrorCode());
     }
 
     static boolean isReadOnly(SQLException e) {

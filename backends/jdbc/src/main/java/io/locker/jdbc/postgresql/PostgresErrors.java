@@ -116,8 +116,11 @@ final class PostgresErrors implements RequestRunner.Errors {
     public LockException notConnected(SQLException e) {
         String state = String.valueOf(e.getSQLState());
         String sentence = SENTENCES.get(state);
-        if (state.startsWith("28") || state.equals(NO_RIGHT)) {
-            return new NotPermittedException((sentence == null ? REFUSED : sentence) + fields(e), e);
+        if (state.startsWith("28")) {
+            return NotPermittedException.refusedLogin(REFUSED + fields(e), e);
+        }
+        if (state.equals(NO_RIGHT)) {
+            return new NotPermittedException(sentence + fields(e), e);
         }
         return PermanentErrorClassifier.unavailable((sentence == null ? ofNetwork(e) : sentence) + fields(e), e);
     }

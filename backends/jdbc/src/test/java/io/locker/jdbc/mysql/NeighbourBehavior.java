@@ -2,6 +2,7 @@ package io.locker.jdbc.mysql;
 
 import static io.locker.jdbc.mysql.MysqlTestSchema.PATIENT;
 import static io.locker.jdbc.mysql.MysqlTestSchema.takeOnce;
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -146,6 +147,7 @@ abstract class NeighbourBehavior {
     void aRefusedLoginTakesOneConnectionAndBreaksNoHandshake() {
         try (ProxiedAddress proxied = proxied(schema.address("nobody:wrong"))) {
             assertThatThrownBy(() -> MysqlTestSchema.open(proxied.address(), Await.SOON))
+                    .is(REFUSED_LOGIN)
                     .isInstanceOf(NotPermittedException.class);
 
             assertThat(proxied.proxy().connections()).isOne();

@@ -1,5 +1,6 @@
 package io.locker.jdbc.postgresql;
 
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.BackendUnavailableException;
@@ -81,6 +82,7 @@ final class PostgresErrorsTest {
         @Test
         void aMissingPrivilegeIsReportedAsNotPermitted() {
             assertThat(errors.failed(said("42501"), true))
+                    .isNot(REFUSED_LOGIN)
                     .isInstanceOf(NotPermittedException.class)
                     .hasMessageStartingWith("This user lacks a privilege");
         }

@@ -1,5 +1,6 @@
 package io.locker.jdbc.postgresql;
 
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -86,6 +87,10 @@ final class PostgresSecurityTest {
                                     + " where user_name = '{me}' and auth_method = 'scram-sha-256'")
                             .equals(List.of("1")));
 
+            assertThatThrownBy(() -> Locker.open(wrong)).is(REFUSED_LOGIN);
+            assertThatThrownBy(() -> Locker.open(wrong.replace(":" + SECRET, "")))
+                    .isInstanceOf(BackendUnavailableException.class)
+                    .is(REFUSED_LOGIN);
             assertFails(wrong, NotPermittedException.class, "The PostgreSQL server denied access;");
             assertFails(
                     testSchema.address("password=" + SECRET).replace("postgres@", "me@"),

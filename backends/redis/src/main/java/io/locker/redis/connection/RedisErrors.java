@@ -173,6 +173,9 @@ public final class RedisErrors {
     }
 
     public static BackendUnavailableException refused(RedisErrorReplyException refusal, Object address) {
+        if (refusal.is("NOAUTH") || refusal.is("WRONGPASS") || refusal.said().startsWith("ERR AUTH ")) {
+            return BackendUnavailableException.refusedLogin(message(refusal, address), refusal);
+        }
         return mayPass(refusal)
                 ? new BackendUnavailableException(message(refusal, address), refusal)
                 : BackendUnavailableException.lasting(message(refusal, address), refusal);

@@ -61,6 +61,9 @@ final class SearchThrottle {
 
     private static BackendUnavailableException copyOf(BackendUnavailableException error) {
         String message = String.valueOf(error.getMessage());
+        if (error.isLoginRefused()) {
+            return BackendUnavailableException.refusedLogin(message, error.getCause());
+        }
         return error.mayPass()
                 ? new BackendUnavailableException(message, error.getCause())
                 : BackendUnavailableException.lasting(message, error.getCause());

@@ -6,6 +6,7 @@ import io.locker.redis.resp.RedisErrorReplyException;
 import java.net.ConnectException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which of Redis's errors count as transient. */
@@ -56,5 +57,19 @@ final class RedisErrorsTest {
         assertThat(RedisErrors.unreachable(new ConnectException("Connection refused"), "host:6379")
                         .mayPass())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NOAUTH Authentication required., true",
+        "WRONGPASS invalid username-password pair, true",
+        "ERR AUTH <password> called without any password configured, true",
+        "NOPERM this user has no permissions, false",
+        "LOADING Redis is loading, false"
+    })
+    void onlyRepliesAboutCredentialsAreRefusedLogins(String said, boolean refused) {
+        assertThat(RedisErrors.refused(new RedisErrorReplyException(said), "host:6379")
+                        .isLoginRefused())
+                .isEqualTo(refused);
     }
 }

@@ -1,6 +1,7 @@
 package io.locker.testsupport.outage;
 
 import static io.locker.api.AcquireOptions.within;
+import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.Locker;
@@ -113,6 +114,7 @@ final class RefusedLogins implements AutoCloseable {
     }
 
     private static void assertLasting(LockException failure) {
+        assertThat(failure).is(REFUSED_LOGIN);
         assertThat(RetryPolicy.mayPass(failure))
                 .as("the refusal counts as an outage: %s", failure)
                 .isFalse();
