@@ -261,7 +261,7 @@ final class AcquireAttempt {
     }
 
     private void createHold(ClaimHandle own, ClaimUpdate.Granted granted) {
-        ClientHold hold = new ClientHold(context.holds(), own, granted, request.options(), request.stopKeeping());
+        ClientHold hold = new ClientHold(request.holdContext(context.holds()), own, granted, request.options());
         if (granted.number() != 0 || !isTicket) {
             ticketNumber.complete(granted.number());
         }

@@ -4,6 +4,7 @@ import io.locker.api.AcquireOptions;
 import io.locker.api.LockName;
 import io.locker.api.Waiting;
 import io.locker.driver.ClientContext;
+import io.locker.hold.HoldContext;
 import io.locker.internal.failure.Backoff;
 import io.locker.protocol.AcquireLifecycle.Trait;
 import io.locker.protocol.KeptGrant;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param options how to wait, and how to hold
  * @param waitMode how the claim waits; overridden by options that say to poll or not to wait
  * @param together the other locks of the same claim
- * @param stopKeeping ends the keeping of the grant between holds; null for an ordinary grant
+ * @param keeping the link to the kept lock that asks for the grant; null for an ordinary grant
  * @param isCandidate whether the claim is marked as that of a candidate in an election
  */
 record AcquireParameters(
@@ -38,7 +39,7 @@ record AcquireParameters(
         AcquireOptions options,
         WaitMode waitMode,
         List<LockName> together,
-        @Nullable Runnable stopKeeping,
+        @Nullable Keeping keeping,
         boolean isCandidate) {
 
     /** Longer than any limit, and short enough to add to a time. */
@@ -83,20 +84,25 @@ record AcquireParameters(
     }
 
     /** Returns a copy that asks for a grant that is kept between holds. */
-    AcquireParameters keptUntil(Runnable stop) {
-        return new AcquireParameters(name, demand, options, waitMode, together, stop, isCandidate);
+    AcquireParameters keptBy(Keeping keeper) {
+        return new AcquireParameters(name, demand, options, waitMode, together, keeper, isCandidate);
+    }
+
+    /** Returns the context for the hold that this acquire creates. */
+    HoldContext holdContext(HoldContext ordinary) {
+        return keeping == null ? ordinary : keeping.contextFrom(ordinary);
     }
 
     /** Returns a copy whose claim is marked as that of a candidate. */
     AcquireParameters asCandidate() {
-        return new AcquireParameters(name, demand, options, waitMode, together, stopKeeping, true);
+        return new AcquireParameters(name, demand, options, waitMode, together, keeping, true);
     }
 
     /** Returns a copy that does not wait. */
     AcquireParameters once() {
         return waitMode == WaitMode.TICKET
                 ? queuingFor(Duration.ZERO)
-                : new AcquireParameters(name, demand, options, WaitMode.TRY, together, stopKeeping, isCandidate);
+                : new AcquireParameters(name, demand, options, WaitMode.TRY, together, keeping, isCandidate);
     }
 
     /** Returns a copy that waits in the queue for at most the given time. */
@@ -107,7 +113,7 @@ record AcquireParameters(
                 options.waiting(Waiting.queue()).waitAtMost(longest),
                 waitMode == WaitMode.TICKET ? waitMode : WaitMode.QUEUE,
                 together,
-                stopKeeping,
+                keeping,
                 isCandidate);
     }
 
@@ -117,8 +123,7 @@ record AcquireParameters(
             return this;
         }
         Duration left = Duration.ofNanos(Math.max(1, longestWait() - nanos));
-        return new AcquireParameters(
-                name, demand, options.waitAtMost(left), waitMode, together, stopKeeping, isCandidate);
+        return new AcquireParameters(name, demand, options.waitAtMost(left), waitMode, together, keeping, isCandidate);
     }
 
     /** Returns the claim to send. It names an actor only if the backend detects deadlocks. */
@@ -126,7 +131,7 @@ record AcquireParameters(
         String actor = options.actor();
         boolean named = !actor.isEmpty() && client.capabilities().has(Capability.DEADLOCK_SEARCH);
         ClaimOrigin origin = new ClaimOrigin(client.holder(), options.purpose(), named ? actor : "");
-        ClaimOrigin marked = stopKeeping != null ? origin.kept(id) : isCandidate ? origin.candidate(id) : origin;
+        ClaimOrigin marked = keeping != null ? origin.kept(id) : isCandidate ? origin.candidate(id) : origin;
         return new Claim(id, demand, marked, "", together);
     }
 

@@ -3,6 +3,7 @@ package io.locker.client;
 import io.locker.api.ClaimObserver;
 import io.locker.api.LockException;
 import io.locker.api.LockObserver;
+import io.locker.api.Loss;
 import io.locker.driver.ClientContext;
 import io.locker.hold.ClientHold;
 import java.lang.System.Logger.Level;
@@ -78,18 +79,21 @@ final class ClaimReporter {
 
         void finished(Optional<ClientHold> hold, @Nullable Throwable failure) {
             if (failure == null && hold.isPresent()) {
-                granted(hold.get(), askedAt, hold.get().token().handOver() > 0);
+                Keeping keeping = target.keeping();
+                CompletableFuture<Optional<Loss.Reason>> outcome =
+                        keeping == null ? hold.get().outcome() : Keeping.outcome(keeping.firstReturn(), hold.get());
+                granted(outcome, askedAt, hold.get().token().handOver() > 0);
             } else {
                 Duration waited = since(askedAt);
                 tell(audience, observer -> observer.notGranted(waited, outcome(target, failure)));
             }
         }
 
-        void granted(ClientHold hold, long waitedSince, boolean handedOver) {
+        void granted(CompletableFuture<Optional<Loss.Reason>> outcome, long waitedSince, boolean handedOver) {
             Duration waited = since(waitedSince);
             long grantedAt = client.time().nanos();
             tell(audience, observer -> observer.granted(waited, handedOver));
-            CompletableFuture<?> unused = hold.outcome().thenAccept(loss -> {
+            CompletableFuture<?> unused = outcome.thenAccept(loss -> {
                 Duration held = since(grantedAt);
                 tell(audience, loss.isPresent() ? each -> each.lost(held, loss.get()) : each -> each.released(held));
             });

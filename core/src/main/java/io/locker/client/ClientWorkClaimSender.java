@@ -158,7 +158,7 @@ final class ClientWorkClaimSender implements WorkClaimSender {
         }
 
         private void granted(ClaimHandle from, ClaimUpdate.Granted granted) {
-            ClientHold hold = new ClientHold(holds, from, granted, AcquireOptions.defaults(), null);
+            ClientHold hold = new ClientHold(holds, from, granted, AcquireOptions.defaults());
             if (client.isClosed()) {
                 fail(LockFailureTranslator.closedMeanwhile(name));
                 hold.lose(Loss.Reason.CLOSED, "");

@@ -30,16 +30,25 @@ final class KeptHold implements AcquiredHold {
     private final ClientHold grant;
     private final long token;
     private final long takenAt;
+    /** Tells observers that the hold has given the grant back; null if there are none. */
+    private final @Nullable CompletableFuture<Optional<Loss.Reason>> returned;
+
     private final Thread taker = Thread.currentThread();
     private volatile boolean released;
     private volatile @Nullable LeakDetectingHold ordinary;
     private @Nullable List<Consumer<Hold>> subscriptions;
 
-    KeptHold(KeptLock lock, ClientHold grant, long token, long takenAt) {
+    KeptHold(
+            KeptLock lock,
+            ClientHold grant,
+            long token,
+            long takenAt,
+            @Nullable CompletableFuture<Optional<Loss.Reason>> returned) {
         this.lock = lock;
         this.grant = grant;
         this.token = token;
         this.takenAt = takenAt;
+        this.returned = returned;
     }
 
     ClientHold grant() {
@@ -48,11 +57,13 @@ final class KeptHold implements AcquiredHold {
 
     void markReleased() {
         released = true;
+        if (returned != null) {
+            returned.complete(Optional.empty());
+        }
     }
 
     void becomeOrdinary() {
-        grant.continueAs(token(), takenAt);
-        LeakDetectingHold own = LeakDetectingHold.of(grant, taker);
+        LeakDetectingHold own = LeakDetectingHold.takeOver(grant, token(), takenAt, taker);
         ordinary = own;
         if (subscriptions != null) {
             subscriptions.forEach(subscription -> subscription.accept(own));

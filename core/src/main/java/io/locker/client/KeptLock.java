@@ -1,6 +1,7 @@
 package io.locker.client;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.Loss;
 import io.locker.driver.ClientContext;
 import io.locker.hold.AcquiredHold;
 import io.locker.hold.ClientHold;
@@ -11,6 +12,7 @@ import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,6 +44,7 @@ final class KeptLock {
     private final TimeSource time;
     private final AcquireParameters first;
     private final KeptGrant period;
+    private final Keeping keeping = new Keeping(this::end, new CompletableFuture<>());
     private final Semaphore turn = new Semaphore(1, true);
     private final ReentrantLock mutex = new ReentrantLock();
     private volatile long sliceEnd;
@@ -136,7 +139,7 @@ final class KeptLock {
         KeptHold borrowed = null;
         try {
             ClientHold granted =
-                    awaiter.await(acquirer.attempt(target.keptUntil(this::end)).start());
+                    awaiter.await(acquirer.attempt(target.keptBy(keeping)).start());
             if (granted == null) {
                 return null;
             }
@@ -153,7 +156,7 @@ final class KeptLock {
     private @Nullable KeptHold keepAndLend(ClientHold granted) {
         mutex.lock();
         try {
-            KeptHold borrowed = keep(granted) ? lend(false) : null;
+            KeptHold borrowed = keep(granted) ? lend(keeping.firstReturn()) : null;
             if (borrowed == null) {
                 grant = granted;
                 endedInUse = true;
@@ -182,17 +185,17 @@ final class KeptLock {
     /** Begins a hold for a caller that has the turn; null if the period is over. */
     @Nullable
     KeptHold take(AcquireParameters target, long askedAt) {
-        boolean observed = reporter.accepts();
-        KeptHold borrowed = lend(observed);
+        CompletableFuture<Optional<Loss.Reason>> returned = reporter.accepts() ? new CompletableFuture<>() : null;
+        KeptHold borrowed = lend(returned);
         if (borrowed == null) {
             end();
-        } else if (observed) {
-            reporter.begin(target).granted(borrowed.grant(), askedAt, true);
+        } else if (returned != null) {
+            reporter.begin(target).granted(Keeping.outcome(returned, borrowed.grant()), askedAt, true);
         }
         return borrowed;
     }
 
-    private @Nullable KeptHold lend(boolean observed) {
+    private @Nullable KeptHold lend(@Nullable CompletableFuture<Optional<Loss.Reason>> returned) {
         mutex.lock();
         try {
             ClientHold lent = grant;
@@ -204,10 +207,7 @@ final class KeptLock {
             if (token == 0) {
                 return null;
             }
-            if (observed) {
-                lent.renewOutcome();
-            }
-            borrower = new KeptHold(this, lent, token, now);
+            borrower = new KeptHold(this, lent, token, now, returned);
             return borrower;
         } finally {
             mutex.unlock();
@@ -229,7 +229,6 @@ final class KeptLock {
             }
             borrower = null;
             hold.markReleased();
-            lent.outcome().complete(Optional.empty());
             period.release();
             needsTokens = period.phase() == Phase.WANTED;
         } finally {
@@ -248,7 +247,7 @@ final class KeptLock {
      */
     private void replaceGrant(ClientHold spent) {
         spent.endBy(unsent -> {});
-        AcquireAttempt attempt = acquirer.unobserved(first.once().keptUntil(this::end));
+        AcquireAttempt attempt = acquirer.unobserved(first.once().keptBy(keeping));
         attempt.whenDone(Runnable::run, (granted, failure) -> {
             ClientHold next = failure == null ? granted.orElse(null) : null;
             if (next != null && keep(next)) {

@@ -104,7 +104,11 @@ public final class LockClient implements AutoCloseable {
         quietPollInterval =
                 opened instanceof StoreBackend store ? store.profile().quietPollInterval() : Duration.ZERO;
         keptLocks = new KeptLockSelector(context, settings.keepsLocks());
-        holds = new HoldContext(context, sessions, new LocalDeadlockDetector(), keptLocks::contended);
+        holds = new HoldContext(
+                context,
+                sessions,
+                new LocalDeadlockDetector(),
+                (name, grant) -> keptLocks.contended(name, grant.isKept()));
         reporter = new ClaimReporter(context);
         boolean hasTable = router.any().hasLockTable();
         Set<AcquireAttempt> paused = ConcurrentHashMap.newKeySet();

@@ -52,14 +52,14 @@ public final class ClientHold implements Hold, HoldListener {
     private final Grant grant;
     private final Optional<LockInfo.AttachedValue> attached;
     private final String actor;
-    private final @Nullable Runnable stopKeeping;
     private final HoldLogger log;
     private final AtomicReference<HoldLifecycle> state;
     private final AtomicReference<@Nullable Extras> extras = new AtomicReference<>();
     /** Completes when the client gives up the grant. The holds before and after a change of mode share it. */
     private final CompletableFuture<Boolean> grantEnded;
 
-    private volatile CompletableFuture<Optional<Loss.Reason>> outcome = new CompletableFuture<>();
+    private final CompletableFuture<Optional<Loss.Reason>> outcome;
+
     private volatile boolean replaced;
     private volatile TimeSource.@Nullable Timer maxHoldTimer;
     private volatile Cleaner.@Nullable Cleanable leakDetector;
@@ -71,18 +71,8 @@ public final class ClientHold implements Hold, HoldListener {
             LockModeConversion conversion,
             ReentrantLock extending) {}
 
-    /**
-     * Creates the hold of a claim that was just granted.
-     *
-     * @param stopKeeping runs before the hold reports contention or a loss, and must not block; null unless the grant
-     *     is kept
-     */
-    public ClientHold(
-            HoldContext context,
-            ClaimHandle handle,
-            ClaimUpdate.Granted granted,
-            AcquireOptions options,
-            @Nullable Runnable stopKeeping) {
+    /** Creates the hold of a claim that was just granted. */
+    public ClientHold(HoldContext context, ClaimHandle handle, ClaimUpdate.Granted granted, AcquireOptions options) {
         this.context = context;
         client = context.client();
         time = client.time();
@@ -92,7 +82,7 @@ public final class ClientHold implements Hold, HoldListener {
         LockDetails lock = granted.lock();
         attached = LockInfoFactory.attached(lock.attached(), lock.now());
         actor = context.localActor(options);
-        this.stopKeeping = stopKeeping;
+        outcome = new CompletableFuture<>();
         grantEnded = new CompletableFuture<>();
         log = new HoldLogger(this, client.threads());
         Duration maxHold = options.maxHold().orElse(null);
@@ -116,7 +106,6 @@ public final class ClientHold implements Hold, HoldListener {
         this.grant = grant;
         attached = previous.attached;
         actor = previous.actor;
-        stopKeeping = previous.stopKeeping;
         grantEnded = previous.grantEnded;
         outcome = previous.outcome;
         log = new HoldLogger(this, client.threads());
@@ -135,7 +124,7 @@ public final class ClientHold implements Hold, HoldListener {
 
     /** Applies an event, and returns whether it had an effect. */
     @SuppressWarnings("ReferenceEquality") // an event without effect returns the same instance
-    private boolean apply(UnaryOperator<HoldLifecycle> event) {
+    boolean apply(UnaryOperator<HoldLifecycle> event) {
         while (true) {
             HoldLifecycle before = lifecycle();
             HoldLifecycle after = event.apply(before);
@@ -389,31 +378,14 @@ public final class ClientHold implements Hold, HoldListener {
         throw missingAtBackend();
     }
 
-    /** Starts a new {@link #outcome} for the next borrower of a kept grant. */
-    public void renewOutcome() {
-        outcome = new CompletableFuture<>();
-    }
-
-    /** Transfers a kept grant to the hold that borrowed it last. */
-    public void continueAs(FencingToken borrowed, long takenAt) {
-        apply(hold -> hold.continueAs(borrowed, takenAt));
-    }
-
     // Losses.
 
     private void onUpdate(ClaimHandle from, ClaimUpdate update) {
         if (update instanceof ClaimUpdate.Lost lost) {
             takenAway(lost.reason(), lost.detail());
         } else {
-            context.contention().contended(name(), grant.isKept());
-            stopKeeping();
+            context.listener().contended(name(), grant);
             notifications().contended();
-        }
-    }
-
-    private void stopKeeping() {
-        if (stopKeeping != null) {
-            stopKeeping.run();
         }
     }
 
@@ -441,7 +413,7 @@ public final class ClientHold implements Hold, HoldListener {
     }
 
     private void loseBy(UnaryOperator<HoldLifecycle> event) {
-        stopKeeping(); // first, so that the loss has the borrower's token
+        context.listener().beforeLoss();
         if (apply(event)) {
             cleanUp();
             Loss loss = reportLoss();

@@ -5,6 +5,7 @@ import io.locker.api.LockName;
 import io.locker.driver.ClientContext;
 import io.locker.driver.SessionPool;
 import io.locker.spi.Capability;
+import io.locker.statemachine.Grant;
 
 /**
  * The state that the holds of one client share.
@@ -12,10 +13,10 @@ import io.locker.spi.Capability;
  * @param client the client's settings and threads
  * @param sessions the sessions of the client, which {@link ClaimWaits} finds for as long as a hold refers to them
  * @param deadlocks tracks which actors hold and wait in the client
- * @param contention notified when a claim waits behind one of the client's holds
+ * @param listener learns of contention and losses before the holder does
  */
 public record HoldContext(
-        ClientContext client, SessionPool sessions, LocalDeadlockDetector deadlocks, ContentionListener contention) {
+        ClientContext client, SessionPool sessions, LocalDeadlockDetector deadlocks, GrantListener listener) {
 
     /** Returns the actor for local deadlock detection; empty if there is none, or the backend detects deadlocks. */
     public String localActor(AcquireOptions options) {
@@ -23,10 +24,18 @@ public record HoldContext(
         return actor.isEmpty() || client.capabilities().has(Capability.DEADLOCK_SEARCH) ? "" : actor;
     }
 
-    /** Notified when a claim has queued behind a grant of this client. */
+    /** Returns a copy with another listener. */
+    public HoldContext with(GrantListener other) {
+        return new HoldContext(client, sessions, deadlocks, other);
+    }
+
+    /** Learns what happens to a grant before its holder does. The methods must not block. */
     @FunctionalInterface
-    public interface ContentionListener {
-        /** Must not block. */
-        void contended(LockName name, boolean grantIsKept);
+    public interface GrantListener {
+        /** Called when a claim has queued behind the grant. */
+        void contended(LockName name, Grant grant);
+
+        /** Called before the hold records a loss, so the loss has the token that the hold has after this call. */
+        default void beforeLoss() {}
     }
 }

@@ -1,6 +1,7 @@
 package io.locker.hold;
 
 import io.locker.api.AcquireOptions;
+import io.locker.api.FencingToken;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
@@ -40,6 +41,12 @@ public final class LeakDetectingHold implements AcquiredHold, ForwardingHold {
         LeakDetectingHold owned = new LeakDetectingHold(hold);
         hold.ownedBy(taker, FORGOTTEN.register(owned, hold::forgotten));
         return owned;
+    }
+
+    /** Wraps a hold that the client had for itself, and gives it the token and the start time of its new holder. */
+    public static LeakDetectingHold takeOver(ClientHold hold, FencingToken token, long takenAt, Thread taker) {
+        hold.apply(state -> state.continueAs(token, takenAt));
+        return of(hold, taker);
     }
 
     @Override

@@ -445,6 +445,11 @@ class KeptLockSelectorTest {
             public void released(Duration held) {
                 events.add("released");
             }
+
+            @Override
+            public void lost(Duration held, Loss.Reason reason) {
+                events.add("lost");
+            }
         });
 
         borrow().close();
@@ -452,5 +457,10 @@ class KeptLockSelectorTest {
         for (int i = 0; i < KeptLockHeuristic.STREAK + 2; i++) {
             assertThat(List.of(events.take(), events.take())).containsExactly("granted", "released");
         }
+
+        KeptHold last = (KeptHold) lock.acquire();
+        last.grant().lose(Loss.Reason.BROKEN, "");
+        assertThat(List.of(events.take(), events.take())).containsExactly("granted", "lost");
+        assertThat(last.lost().get().token()).isEqualTo(last.token());
     }
 }
