@@ -4,6 +4,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.Backoff;
+import io.locker.spi.LockRecord;
 import io.locker.spi.StoreSessions.WakeListener;
 import java.time.Duration;
 import java.util.Map;
@@ -115,6 +116,14 @@ public abstract class WakeUpPoller {
         WakeListener listener = listeners.get(session);
         if (listener != null) {
             listener.wake(name);
+        }
+    }
+
+    /** Wakes a session with the record that a swap left, including its inbox, unless the session was forgotten. */
+    protected final void wake(String session, LockName name, LockRecord written) {
+        WakeListener listener = listeners.get(session);
+        if (listener != null) {
+            listener.wake(name, written, true);
         }
     }
 

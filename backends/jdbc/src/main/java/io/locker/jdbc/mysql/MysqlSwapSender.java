@@ -48,7 +48,7 @@ final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResul
 
     SwapResult compareAndSet(Swap swap) {
         SwapRequest request = new SwapRequest(swap, true, sender.deadline());
-        return isPlain(swap) && schema.optional().areUsable() ? batches.submit(request) : sendAlone(request);
+        return isPlain(swap) && schema.optional().canSwap() ? batches.submit(request) : sendAlone(request);
     }
 
     /**
@@ -67,7 +67,7 @@ final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResul
         Swap swap = request.swap();
         boolean createsOrRemoves = (swap.expected() == 0) != (swap.document() == null);
         List<RecordRow> rows = List.of();
-        if (createsOrRemoves && isPlain(swap) && schema.optional().areUsable()) {
+        if (createsOrRemoves && isPlain(swap) && schema.optional().canSwap()) {
             rows = callOptional(uncontended(swap), RecordRow::read, request.deadline());
         }
         if (rows.isEmpty()) {
@@ -141,7 +141,7 @@ final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResul
             if (!MysqlErrors.isProcedureUnusable(e)) {
                 throw e;
             }
-            schema.optional().avoid();
+            schema.optional().avoidSwapping();
             return List.of();
         }
     }

@@ -1,11 +1,9 @@
 package io.locker.jdbc.mysql;
 
-import static io.locker.jdbc.mysql.MysqlStatement.text;
-
 import io.locker.api.LockName;
 import io.locker.internal.failure.Backoff;
-import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import io.locker.jdbc.connection.WakeUpPoller;
+import io.locker.jdbc.mysql.WakeUpTable.WakeUp;
 import io.locker.spi.LockRecord;
 import io.locker.spi.StoreSessions.WakeListener;
 import java.time.Duration;
@@ -14,13 +12,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Polls a table for wake-ups, because MySQL has no notifications.
  *
  * <p>A client without a claim does not poll. One that only holds or keeps locks polls ten times a second. One that
- * waits polls fifty times a second, and more often just after a change.
+ * waits polls fifty times a second, and more often just after a change. If it can, it leaves those frequent polls to
+ * the server, which saves their round trips.
  */
 final class MysqlWakeUpPoller extends WakeUpPoller {
     private static final long WAITER_PAUSE = TimeUnit.MILLISECONDS.toNanos(20);
@@ -28,11 +26,10 @@ final class MysqlWakeUpPoller extends WakeUpPoller {
     /** Another client can remove a claim, so the poller confirms at this interval that one is left. */
     private static final long CONFIRM_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Removing delivered rows costs a commit, so it is done for this many at once. */
-    private static final int MAX_DELIVERED_ROWS = 32;
+    /** For this long after a change, the next one is likely. */
+    private static final long BUSY_NANOS = 4 * WAITER_PAUSE;
 
-    private final MysqlRequestSender sender;
-    private final MysqlSchema schema;
+    private final WakeUpTable table;
     private final Consumer<LockName> confirm;
     private final ClaimTracker claims = new ClaimTracker();
 
@@ -42,19 +39,13 @@ final class MysqlWakeUpPoller extends WakeUpPoller {
     private volatile long changedAt = System.nanoTime();
     private volatile boolean parked;
 
-    /** The rows of the previous poll; confined to the thread. */
-    private Set<WakeUp> delivered = Set.of();
-
     /** Whether the previous poll found no reason for a query; confined to the thread. */
     private boolean isPollSkipped;
-
-    private record WakeUp(String session, String name, long id) {}
 
     /** Creates a poller; {@code confirm} reads a lock and passes its record to {@link #observe}. */
     MysqlWakeUpPoller(MysqlRequestSender sender, MysqlSchema schema, Duration lookAgain, Consumer<LockName> confirm) {
         super("locker-mysql-wake", Backoff.ofMillis(100, 1_000), lookAgain);
-        this.sender = sender;
-        this.schema = schema;
+        table = new WakeUpTable(sender, schema);
         this.confirm = confirm;
     }
 
@@ -110,6 +101,9 @@ final class MysqlWakeUpPoller extends WakeUpPoller {
             return Long.MAX_VALUE;
         }
         parked = false;
+        if (waitsAtServer(now)) {
+            return SHORTEST_PAUSE;
+        }
         return isActive(now) ? Math.max(SHORTEST_PAUSE, Math.min(WAITER_PAUSE, (now - changedAt) / 4)) : INACTIVE_PAUSE;
     }
 
@@ -119,36 +113,35 @@ final class MysqlWakeUpPoller extends WakeUpPoller {
         long now = System.nanoTime();
         isPollSkipped = newSessions.isEmpty() && !claims.hasClaimFrom(isActive(now) ? now : now - INACTIVE_PAUSE);
         if (!isPollSkipped) {
-            query();
+            query(now);
             claims.unconfirmedSince(now - CONFIRM_NANOS).ifPresent(confirm);
         }
     }
 
-    private void query() {
-        Object[] ids = sessions().toArray();
-        if (ids.length == 0) {
+    private boolean waitsAtServer(long now) {
+        return isActive(now) && now - changedAt < BUSY_NANOS && sessions().size() == 1 && table.canAwait();
+    }
+
+    private void query(long now) {
+        List<String> ids = List.copyOf(sessions());
+        if (ids.isEmpty()) {
             return;
         }
-        MysqlStatement query = MysqlStatement.of(
-                "select session_id, name, id from " + schema.name("wake") + " where session_id in ("
-                        + MysqlStatement.placeholders(ids.length) + ")",
-                ids);
-        List<WakeUp> rows = schema.repairing(() ->
-                sender.ask(Purpose.REQUEST, query, row -> new WakeUp(text(row, 1), text(row, 2), row.getLong(3))));
-        rows.stream().filter(row -> !delivered.contains(row)).forEach(this::deliver);
-        delivered = Set.copyOf(rows);
-        if (rows.size() >= MAX_DELIVERED_ROWS) {
-            rows.stream()
-                    .collect(Collectors.groupingBy(
-                            WakeUp::session,
-                            Collectors.mapping(row -> Long.toString(row.id()), Collectors.joining(","))))
-                    .forEach((session, list) -> sender.ask(
-                            Purpose.REQUEST, MysqlStatement.call(schema.name("forget"), session, list), row -> true));
-        }
+        List<WakeUp> fresh =
+                waitsAtServer(now) ? table.await(ids.get(0), Math.max(0, now - changedAt)) : table.read(ids);
+        fresh.forEach(this::deliver);
+        table.trim();
     }
 
     private void deliver(WakeUp wakeUp) {
         changedAt = System.nanoTime();
-        wake(wakeUp.session(), new LockName(wakeUp.name()));
+        LockName name = new LockName(wakeUp.name());
+        LockRecord written = wakeUp.written();
+        if (written == null) {
+            wake(wakeUp.session(), name);
+        } else {
+            noteContention(name, false);
+            wake(wakeUp.session(), name, written);
+        }
     }
 }

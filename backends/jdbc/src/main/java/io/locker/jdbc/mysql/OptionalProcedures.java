@@ -15,13 +15,14 @@ import java.util.function.Supplier;
  */
 final class OptionalProcedures {
     private static final System.Logger LOG = System.getLogger(OptionalProcedures.class.getName());
-    private static final List<String> NAMES = List.of("swap_uncontended", "swap_batch");
+    private static final List<String> NAMES = List.of("swap_uncontended", "swap_batch", "wait");
 
     private final MysqlRequestSender sender;
     private final String database;
     private final String prefix;
     private final Supplier<List<String>> definitions;
-    private volatile boolean usable;
+    private volatile boolean canSwap;
+    private volatile boolean canWait;
 
     OptionalProcedures(MysqlRequestSender sender, String database, String prefix, Supplier<List<String>> definitions) {
         this.sender = sender;
@@ -37,13 +38,19 @@ final class OptionalProcedures {
      *     and would stop if one already existed; zero if this client has just found that no restore is running
      */
     void prepare(Set<String> present, Duration quietPeriod) {
-        usable = missing(present).isEmpty() || tryInstall(quietPeriod);
+        boolean hasAll = missing(present).isEmpty() || tryInstall(quietPeriod);
+        canSwap = hasAll || (present.contains(entry("swap_uncontended")) && present.contains(entry("swap_batch")));
+        canWait = hasAll || present.contains(entry("wait"));
+    }
+
+    private String entry(String name) {
+        return "procedure " + prefix + "_" + name;
     }
 
     /** Returns those of the procedures that are not among the objects of the catalog. */
     List<String> missing(Set<String> present) {
         return NAMES.stream()
-                .map(name -> "procedure " + prefix + "_" + name)
+                .map(this::entry)
                 .filter(object -> !present.contains(object))
                 .toList();
     }
@@ -82,12 +89,21 @@ final class OptionalProcedures {
         }
     }
 
-    boolean areUsable() {
-        return usable;
+    boolean canSwap() {
+        return canSwap;
     }
 
-    /** Records that the server has refused a call. */
-    void avoid() {
-        usable = false;
+    boolean canWait() {
+        return canWait;
+    }
+
+    /** Records that the server has refused a call of either procedure for swaps. */
+    void avoidSwapping() {
+        canSwap = false;
+    }
+
+    /** Records that the server has refused a call of {@code wait}. */
+    void avoidWaiting() {
+        canWait = false;
     }
 }

@@ -1,7 +1,7 @@
--- Optional procedures that only improve performance. A client uses them if both exist and it may execute them. Like
--- swap, they lock the stripe of a name before they read or write its rows, so they are ordered with every other writer.
--- They leave a swap to swap if its stripe is missing, and create no row in a table of locks that lacks its marker, so
--- they keep out of a restore.
+-- Optional procedures that only improve performance. A client uses them if they exist and it may execute them. Like
+-- swap, those that write lock the stripe of a name before they read or write its rows, so they are ordered with every
+-- other writer. They leave a swap to swap if its stripe is missing, and create no row in a table of locks that lacks
+-- its marker, so they keep out of a restore.
 
 -- Equivalent to swap for a swap that creates or removes a document, takes no request and wakes no session. An
 -- uncontended lock needs two statements; any other is left to swap. A removal needs no revision, and a creation takes
@@ -118,3 +118,38 @@ end$$
 
 -- An earlier release installed no marker.
 insert ignore into @database@@prefix@_lock (name, revision, written_at, document) values ('', 0, 0, '')$$
+
+-- Waits for about p_micros at most until a session has a wake-up whose id is not in the list p_seen. It locks no row.
+-- Its pauses grow with the time since the client's locks last changed, which was p_quiet microseconds before the call.
+--
+-- It returns all wake-ups of the session, as the rows of show in any order, each followed by the name and the id. A
+-- swap's wake-up has the revision as its id. If a new one still matches the document, its rows have the record, whose
+-- time is that of the swap; otherwise the revision is null. One statement reads all rows, so they have one snapshot.
+create procedure if not exists @database@@prefix@_wait(
+  p_session varbinary(64), p_seen blob, p_quiet int, p_micros int, p_timeout int)
+sql security invoker
+begin
+  declare v_new, v_slept, v_pause int default 0;
+  declare v_until bigint default @now@ + p_micros;
+  @begin read committed@
+    waiting: loop
+      select count(*) into v_new from @prefix@_wake where session_id = p_session and not find_in_set(id, p_seen);
+      -- The sum of the pauses ends the wait even if the clock is set back.
+      if v_new or v_slept >= p_micros or @now@ >= v_until then
+        leave waiting;
+      end if;
+      set v_pause = greatest(1000, (p_quiet + v_slept) div 16), v_slept = v_slept + v_pause;
+      do sleep(v_pause / 1e6);
+    end loop;
+    select 0, l.revision, l.written_at, l.document, l.written_at, w.name, w.id
+      from @prefix@_wake w
+        left join @prefix@_lock l on l.name = w.name and l.revision = w.id and not find_in_set(w.id, p_seen)
+      where w.session_id = p_session
+    union all
+    select 2, i.id, 0, i.request, 0, w.name, w.id
+      from @prefix@_wake w
+        straight_join @prefix@_lock l on l.name = w.name and l.revision = w.id
+        straight_join @prefix@_inbox i on i.name = w.name
+      where w.session_id = p_session and not find_in_set(w.id, p_seen);
+  @commit@
+end$$
