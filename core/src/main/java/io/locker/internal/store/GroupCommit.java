@@ -4,16 +4,15 @@ import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Lets the writes of concurrent callers share a request and a commit. Thread-safe.
  *
  * <p>While few writes are in flight, a new one is sent at once. Otherwise it queues, and the first caller in the queue
- * sends a batch of the queued writes. Writes that need no flush have a queue of their own.
+ * sends a batch of the queued writes. Batches overlap if they spend much of their time on the network. Writes that need
+ * no flush have a queue of their own. The work for one write does not grow with the number of callers.
  *
  * <p>No caller harms the others in its batch. A write that its batch certainly did not apply is sent again alone, so a
  * write that blocks or fails concerns only its own caller. A caller that is short of time takes no other write along.
@@ -37,6 +37,14 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
 
     /** A write is not sent again in the last twentieth of its time, which would make a known outcome unknown. */
     private static final int RESEND_FRACTION = 20;
+
+    /** Further batches of virtual threads wait for a platform thread, unless the store has more connections. */
+    private static final int SENDING_THREADS = 8;
+
+    /**
+     * Batches that take this many round trips are limited by a processor or a disk, so more of them would be slower.
+     */
+    private static final int SLOW_BATCH_ROUND_TRIPS = 3;
 
     /** What a batch needs to know about a write. */
     public interface Write {
@@ -64,12 +72,17 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
          * without a result must have changed nothing.
          */
         Map<Integer, R> sendBatch(List<W> writes);
+
+        /** Returns, without blocking, the time of a request that needs no disk; 0 if it is unknown. */
+        default long roundTripNanos() {
+            return 0;
+        }
     }
 
     /**
      * When batches are sent, and how large they get.
      *
-     * @param parallelism how many writes must be in flight before further ones queue
+     * @param parallelism how many writes must be in flight before further ones queue, and how many batches overlap
      * @param writes the maximum number of writes in a batch; a queue of this length is sent at once
      * @param size the maximum total size of the writes that share a batch
      * @param longestWait the time after which the queue is sent even if the writes in flight hang
@@ -79,6 +92,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
     private final Sender<W, R> sender;
     private final Limits limits;
     private final TimeSource time;
+    private final InterruptShield shield;
     private final ReentrantLock mutex = new ReentrantLock();
     private final Lane flushed = new Lane();
     private final Lane unflushed = new Lane();
@@ -86,11 +100,15 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
     /** The number of callers whose batch has ended, but which have not woken up yet. */
     private int waking;
 
+    /** The number of requests in flight, of both lanes. */
+    private int requests;
+
     /** Creates a group commit for writes whose deadlines are times of the given clock. */
     public GroupCommit(Sender<W, R> sender, Limits limits, TimeSource time) {
         this.sender = sender;
         this.limits = limits;
         this.time = time;
+        shield = new InterruptShield("locker-batch", Math.max(SENDING_THREADS, limits.parallelism()));
     }
 
     /** Sends a write, and returns its result or throws what the sender threw. */
@@ -119,6 +137,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
         try {
             if (lane.queue.isEmpty() && hasRoom(lane)) {
                 lane.inFlight++;
+                requests++;
                 return null;
             }
             Caller caller = new Caller(write);
@@ -139,22 +158,40 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
         return waking == 0 && lane.inFlight < (callers > 2 * limits.parallelism() ? 1 : limits.parallelism());
     }
 
+    /**
+     * Returns whether the queue is sent beside the batches in flight. It must have its share of the callers, or a few
+     * would take all connections. More callers than a batch can take overlap by filling their batches.
+     */
+    private boolean mayOverlap(Lane lane) {
+        int callers = flushed.callers() + unflushed.callers() + waking;
+        return requests < limits.parallelism()
+                && callers <= limits.writes()
+                && lane.queue.size() >= Math.max(2, callers / limits.parallelism())
+                && lane.batchNanos < SLOW_BATCH_ROUND_TRIPS * sender.roundTripNanos();
+    }
+
     private void signalIfRoom(Lane lane) {
-        if (!lane.queue.isEmpty() && (hasRoom(lane) || lane.queue.size() >= limits.writes())) {
-            lane.queue.element().signal.countDown();
+        if (!lane.queue.isEmpty() && (hasRoom(lane) || mayOverlap(lane) || lane.queue.size() >= limits.writes())) {
+            Caller first = lane.queue.iterator().next();
+            if (!first.hasTurn) {
+                first.hasTurn = true;
+                first.signal.release();
+            }
         }
     }
 
-    /** Returns the batch that this caller must send; empty once another caller has sent its write, or none will. */
+    /** Returns the batch that this caller must send; empty once another caller has sent its write. */
     private List<Caller> awaitTurn(Lane lane, Caller own) {
         boolean interrupted = false;
         try {
             List<Caller> batch = null;
+            long longestWait = limits.longestWait().toNanos();
             while (batch == null) {
-                long wait = Math.min(limits.longestWait().toNanos(), own.timeLeft(time.nanos()) + GRACE_NANOS);
+                long wait = Math.min(longestWait, own.timeLeft(time.nanos()) + GRACE_NANOS);
                 try {
-                    boolean unusedUntilLocked = own.signal.await(wait, TimeUnit.NANOSECONDS);
+                    boolean unusedUntilLocked = own.signal.tryAcquire(wait, TimeUnit.NANOSECONDS);
                     batch = afterWait(lane, own);
+                    longestWait = Long.MAX_VALUE;
                 } catch (InterruptedException e) {
                     interrupted = true;
                 }
@@ -167,7 +204,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
         }
     }
 
-    /** Returns the result of {@link #awaitTurn}, or null if the caller must wait again. */
+    /** Returns the result of {@link #awaitTurn}, or null if the write is in another caller's batch. */
     private @Nullable List<Caller> afterWait(Lane lane, Caller own) {
         mutex.lock();
         try {
@@ -175,19 +212,12 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
                 waking--;
                 return List.of();
             }
-            if (own.equals(lane.queue.peek())) {
-                return takeBatch(lane);
+            if (lane.queue.remove(own)) {
+                // After the longest wait, any caller sends the queue, because the first one's thread may not be
+                // running.
+                return takeBatch(lane, own);
             }
-            boolean overdue = own.timeLeft(time.nanos()) + GRACE_NANOS <= 0;
-            if (lane.queue.contains(own)) {
-                // The first caller gets one period to send the queue. If its thread does not run, this one sends alone.
-                Caller first = lane.queue.element();
-                boolean stalled = first.equals(own.lastSignalled);
-                own.lastSignalled = first;
-                first.signal.countDown();
-                return (stalled || overdue) && lane.queue.remove(own) ? List.of() : null;
-            }
-            if (overdue) {
+            if (own.timeLeft(time.nanos()) + GRACE_NANOS <= 0) {
                 own.gaveUp = true;
                 throw new OutcomeUnknownException(
                         "The store did not confirm a write within the request timeout.", null);
@@ -200,19 +230,18 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
         }
     }
 
-    /** A batch has the deadline of its first write, so it takes no write that has more than twice as much time. */
-    private List<Caller> takeBatch(Lane lane) {
+    /** Looks only at the front of the queue, because a long one may have no further write that fits. */
+    private List<Caller> takeBatch(Lane lane, Caller own) {
         long now = time.nanos();
-        long timeLeft = lane.queue.element().timeLeft(now);
-        List<Caller> batch = new ArrayList<>();
-        Set<Object> keys = new HashSet<>();
-        long size = 0;
-        for (Iterator<Caller> queue = lane.queue.iterator(); queue.hasNext() && batch.size() < limits.writes(); ) {
+        List<Caller> batch = new ArrayList<>(List.of(own));
+        Set<Object> keys = new HashSet<>(own.write.keys());
+        long size = own.write.size();
+        Iterator<Caller> queue = lane.queue.iterator();
+        for (int seen = 0; seen < 2 * limits.writes() && queue.hasNext() && batch.size() < limits.writes(); seen++) {
             Caller next = queue.next();
-            if (batch.isEmpty()
-                    || (size + next.write.size() <= limits.size()
-                            && next.timeLeft(now) / 2 <= timeLeft
-                            && Collections.disjoint(keys, next.write.keys()))) {
+            if (size + next.write.size() <= limits.size()
+                    && next.acceptsDeadlineOf(own, now)
+                    && Collections.disjoint(keys, next.write.keys())) {
                 queue.remove();
                 batch.add(next);
                 keys.addAll(next.write.keys());
@@ -220,6 +249,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
             }
         }
         lane.inFlight += batch.size();
+        requests++;
         return batch;
     }
 
@@ -233,9 +263,10 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
 
     private void sendBatch(Lane lane, List<Caller> batch) {
         boolean answered = false;
+        long sentAt = time.nanos();
         try {
             List<W> writes = batch.stream().map(caller -> caller.write).toList();
-            Map<Integer, R> results = InterruptShield.call("locker-batch", () -> sender.sendBatch(writes));
+            Map<Integer, R> results = shield.call(() -> sender.sendBatch(writes));
             results.forEach((position, result) -> batch.get(position).result = result);
             answered = true;
         } catch (LockException e) {
@@ -247,6 +278,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
             }
             answered = true;
         } finally {
+            lane.batchNanos = time.nanos() - sentAt;
             List<Caller> others = batch.subList(1, batch.size());
             if (!answered) {
                 LockException unknown = new OutcomeUnknownException("The thread that sent the write failed.", null);
@@ -261,6 +293,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
         mutex.lock();
         try {
             lane.inFlight -= others.size() + 1;
+            requests--;
             for (Caller other : others) {
                 other.finished = true;
                 waking += other.gaveUp ? 0 : 1;
@@ -270,13 +303,16 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
         } finally {
             mutex.unlock();
         }
-        others.forEach(other -> other.signal.countDown());
+        others.forEach(other -> other.signal.release());
     }
 
     /** The queued writes of one kind, and the number in flight. */
     private final class Lane {
-        private final Deque<Caller> queue = new ArrayDeque<>();
+        private final Set<Caller> queue = new LinkedHashSet<>();
         private int inFlight;
+
+        /** How long the latest batch took. */
+        private volatile long batchNanos;
 
         int callers() {
             return queue.size() + inFlight;
@@ -287,8 +323,8 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
     private final class Caller {
         private final W write;
         private final long queuedAt = time.nanos();
-        private final CountDownLatch signal = new CountDownLatch(1);
-        private @Nullable Caller lastSignalled;
+        private final Semaphore signal = new Semaphore(0);
+        private boolean hasTurn;
         private boolean finished;
         private boolean gaveUp;
         private @Nullable R result;
@@ -300,6 +336,13 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
 
         long timeLeft(long now) {
             return write.deadline() - now;
+        }
+
+        /** A batch has its sender's deadline. That must not halve a write's time, or outlast an earlier caller. */
+        boolean acceptsDeadlineOf(Caller sending, long now) {
+            long batchTime = sending.timeLeft(now);
+            return timeLeft(now) / 2 <= batchTime
+                    && (queuedAt - sending.queuedAt >= 0 || batchTime < timeLeft(now) + GRACE_NANOS);
         }
     }
 }

@@ -4,6 +4,9 @@ import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.concurrent.Futures;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,14 +18,27 @@ final class InterruptShield {
     /** Null before Java 19. */
     private static final @Nullable Method IS_VIRTUAL = findIsVirtual();
 
-    private InterruptShield() {}
+    /** Idle threads end soon, so there is nothing to close. */
+    private final ThreadPoolExecutor threads;
 
-    /** Runs a call on this thread, or on a new platform thread if this one is virtual. An interrupt stays pending. */
-    static <T> T call(String threadName, Supplier<T> call) {
+    /** Creates a shield whose calls wait in order while {@code maxThreads} others are running. */
+    InterruptShield(String threadName, int maxThreads) {
+        threads = new ThreadPoolExecutor(
+                maxThreads,
+                maxThreads,
+                1,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                DaemonThreads.factory(threadName));
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /** Runs a call on this thread, or on a platform thread if this one is virtual. An interrupt stays pending. */
+    <T> T call(Supplier<T> call) {
         if (!isVirtual()) {
             return call.get();
         }
-        return Futures.join(CompletableFuture.supplyAsync(call, task -> DaemonThreads.start(threadName, task)));
+        return Futures.join(CompletableFuture.supplyAsync(call, threads));
     }
 
     private static boolean isVirtual() {

@@ -6,6 +6,7 @@ import io.locker.jdbc.connection.ConnectionSource.Purpose;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAccumulator;
 
 /**
  * Runs each request on a borrowed connection and before a deadline. If a failure may be due to an old connection, and a
@@ -62,6 +63,7 @@ public final class RequestRunner {
 
     private final ConnectionSource connections;
     private final Errors errors;
+    private final LongAccumulator fastestNanos = new LongAccumulator(Math::min, Long.MAX_VALUE);
     private volatile long deniedUntil = System.nanoTime();
     private volatile boolean hasConnected;
 
@@ -89,13 +91,21 @@ public final class RequestRunner {
         }
     }
 
+    /** Returns the time of the fastest request so far, which estimates the round trip; 0 before the first one. */
+    public long roundTripNanos() {
+        long fastest = fastestNanos.get();
+        return fastest == Long.MAX_VALUE ? 0 : fastest;
+    }
+
     private <T> T attempt(Purpose use, Request<T> request, boolean changes, long deadline) {
         boolean reconnected = false;
         while (true) {
             BorrowedConnection loan = borrow(use, deadline);
             boolean usable = false;
             try {
+                long sentAt = System.nanoTime();
                 T result = request.send(loan.connection(), request.setDeadline(loan.connection(), deadline));
+                fastestNanos.accumulate(System.nanoTime() - sentAt);
                 usable = true;
                 return result;
             } catch (SQLException e) {

@@ -41,6 +41,10 @@ final class MysqlRequestSender {
         return connections.parallelism();
     }
 
+    long roundTripNanos() {
+        return runner.roundTripNanos();
+    }
+
     /** Returns whether a request may wait at the server without holding up other requests, or the application. */
     boolean canSpareConnection() {
         return !connections.belongsToProgram() && parallelism() >= ConnectionSource.DEFAULT_CONNECTIONS;

@@ -63,6 +63,11 @@ final class MysqlSwapSender implements GroupCommit.Sender<SwapRequest, SwapResul
     }
 
     @Override
+    public long roundTripNanos() {
+        return sender.roundTripNanos();
+    }
+
+    @Override
     public SwapResult sendAlone(SwapRequest request) {
         Swap swap = request.swap();
         boolean createsOrRemoves = (swap.expected() == 0) != (swap.document() == null);

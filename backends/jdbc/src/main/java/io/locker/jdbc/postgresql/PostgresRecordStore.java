@@ -239,6 +239,11 @@ final class PostgresRecordStore implements GroupCommit.Sender<SwapRequest, SwapR
     }
 
     @Override
+    public long roundTripNanos() {
+        return calls.roundTripNanos();
+    }
+
+    @Override
     public SwapResult sendAlone(SwapRequest request) {
         return uncontended.trySend(request).orElseGet(() -> sendAnySwap(request));
     }

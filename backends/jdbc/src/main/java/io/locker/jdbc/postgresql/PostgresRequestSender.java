@@ -60,6 +60,10 @@ final class PostgresRequestSender {
         return connections.parallelism();
     }
 
+    long roundTripNanos() {
+        return runner.roundTripNanos();
+    }
+
     /** Determines once whether connections go directly to the server, which keeps prepared statements. */
     void findOutWhetherDirect() {
         boolean direct = ask(Purpose.REQUEST, (sql, lockTimeoutMillis) -> sql.isDirect());

@@ -13,15 +13,18 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,6 +36,7 @@ import org.junit.jupiter.api.Test;
 final class GroupCommitTest implements GroupCommit.Sender<GroupCommitTest.Write, String> {
     private static final Duration NEVER = Duration.ofHours(1);
     private static final long START = new VirtualTime().nanos();
+    private static final Duration ROUND_TRIP = Duration.ofMillis(1);
     private static final int ROUNDS = 200;
     private static final int LARGEST_SIZE = 100;
 
@@ -57,6 +61,7 @@ final class GroupCommitTest implements GroupCommit.Sender<GroupCommitTest.Write,
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Boolean> firstMayEnd = new CompletableFuture<>();
     private final CompletableFuture<Boolean> batchMayEnd = new CompletableFuture<>();
+    private final Semaphore heldMayEnd = new Semaphore(0);
     private GroupCommit<Write, String> batches = withLongestWait(NEVER);
     private ThreadFactory threadFactory = Thread::new;
     private Runnable duringBatch = () -> {};
@@ -76,6 +81,8 @@ final class GroupCommitTest implements GroupCommit.Sender<GroupCommitTest.Write,
         sent.add(write.name());
         if (write.name().equals("first")) {
             firstMayEnd.join();
+        } else if (write.name().startsWith("held")) {
+            heldMayEnd.acquireUninterruptibly();
         }
         return write.name();
     }
@@ -90,12 +97,23 @@ final class GroupCommitTest implements GroupCommit.Sender<GroupCommitTest.Write,
                 .collect(Collectors.toMap(names::indexOf, name -> name));
     }
 
+    @Override
+    public long roundTripNanos() {
+        return ROUND_TRIP.toNanos();
+    }
+
     /** The result ends with an exclamation mark if an interrupt is pending. */
-    private Future<String> start(Write write) {
+    private Future<String> launch(Write write) {
         FutureTask<String> call = new FutureTask<>(() -> batches.submit(write) + (Thread.interrupted() ? "!" : ""));
         Thread thread = threadFactory.newThread(call);
         threads.add(thread);
         thread.start();
+        return call;
+    }
+
+    private Future<String> start(Write write) {
+        Future<String> call = launch(write);
+        Thread thread = threads.get(threads.size() - 1);
         Await.until(
                 "the write queues or is sent",
                 () -> thread.getState() == Thread.State.TIMED_WAITING || sent.contains(write.name()));
@@ -231,10 +249,7 @@ final class GroupCommitTest implements GroupCommit.Sender<GroupCommitTest.Write,
 
     @Test
     void interruptingAVirtualSenderDoesNotCloseTheBatchsSocket() throws Exception {
-        assumeTrue(Runtime.version().feature() >= 21, "This Java runtime does not support virtual threads.");
-        threadFactory = (ThreadFactory) Class.forName("java.lang.Thread$Builder")
-                .getMethod("factory")
-                .invoke(Thread.class.getMethod("ofVirtual").invoke(null));
+        useVirtualThreads();
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Socket client = new Socket(listener.getInetAddress(), listener.getLocalPort());
                 Socket server = listener.accept()) {
@@ -249,6 +264,80 @@ final class GroupCommitTest implements GroupCommit.Sender<GroupCommitTest.Write,
             assertThat(List.of(Await.get(calls.get(0)), Await.get(calls.get(1))))
                     .containsExactly("a!", "b");
         }
+    }
+
+    private void useVirtualThreads() throws ReflectiveOperationException {
+        assumeTrue(Runtime.version().feature() >= 21, "This Java runtime does not support virtual threads.");
+        threadFactory = (ThreadFactory) Class.forName("java.lang.Thread$Builder")
+                .getMethod("factory")
+                .invoke(Thread.class.getMethod("ofVirtual").invoke(null));
+    }
+
+    @Test
+    void theBatchesOfManyVirtualThreadsShareEightPlatformThreads() throws Exception {
+        useVirtualThreads();
+        Set<Thread> sending = ConcurrentHashMap.newKeySet();
+        duringBatch = () -> {
+            sending.add(Thread.currentThread());
+            batchMayEnd.join();
+        };
+        List<Future<String>> calls = new ArrayList<>(List.of(start(new Write("first", NEVER))));
+        IntStream.range(0, 20 * 64).forEach(i -> calls.add(launch(new Write("lock-" + i, NEVER))));
+        Await.until("all callers wait", () -> threads.stream().noneMatch(t -> t.getState() == Thread.State.RUNNABLE));
+
+        endRequests();
+        for (Future<String> call : calls) {
+            Await.get(call);
+        }
+
+        assertThat(sending).hasSizeBetween(1, 8);
+    }
+
+    @Test
+    void batchesOverlapUpToTheParallelism() throws Exception {
+        List<Future<String>> calls = behindAHangingBatch(ROUND_TRIP);
+        Await.until("a second batch is sent", () -> sent.contains("c+d"));
+
+        Stream.of("e", "f", "g", "h", "i").forEach(name -> calls.add(start(new Write(name, NEVER))));
+
+        assertThat(sent).endsWith("a+b", "c+d");
+        endRequests();
+        Await.until("all are served", () -> calls.stream().allMatch(Future::isDone));
+    }
+
+    @Test
+    void batchesThatTakeSeveralRoundTripsDoNotOverlap() throws Exception {
+        List<Future<String>> calls = behindAHangingBatch(ROUND_TRIP.multipliedBy(3));
+        calls.add(start(new Write("e", NEVER)));
+
+        endRequests();
+
+        Await.until("all are served", () -> calls.stream().allMatch(Future::isDone));
+        assertThat(sent).endsWith("a+b", "c+d+e");
+    }
+
+    /** With a parallelism of two, lets one batch take the given time. Then "a+b" hangs, and "c" and "d" follow it. */
+    private List<Future<String>> behindAHangingBatch(Duration batchTime) throws Exception {
+        batches = new GroupCommit<>(this, new GroupCommit.Limits(2, 64, LARGEST_SIZE, NEVER), time);
+        duringBatch = () -> time.advance(batchTime);
+        for (Future<String> call : inOneBatch("x", "y")) {
+            Await.get(call);
+        }
+        duringBatch = batchMayEnd::join;
+        List<Future<String>> calls = new ArrayList<>(inOneBatch("a", "b"));
+        Stream.of("c", "d").forEach(name -> calls.add(start(new Write(name, NEVER))));
+        return calls;
+    }
+
+    private List<Future<String>> inOneBatch(String one, String other) throws Exception {
+        List<Future<String>> calls = Stream.of("held " + one, "held " + other, one, other)
+                .map(name -> start(new Write(name, NEVER)))
+                .toList();
+        heldMayEnd.release(2);
+        Await.get(calls.get(0));
+        Await.get(calls.get(1));
+        Await.until("the batch is sent", () -> sent.contains(one + "+" + other));
+        return calls;
     }
 
     private static void awaitResponse(Socket socket) {
