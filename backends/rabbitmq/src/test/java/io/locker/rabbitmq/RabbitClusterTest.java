@@ -12,6 +12,7 @@ import io.locker.spi.LogBackend;
 import io.locker.testkit.Await;
 import io.locker.testkit.RecordingLogFollower;
 import io.locker.testsupport.server.RabbitLaunchConfig;
+import io.locker.testsupport.server.RabbitTestCluster;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;

@@ -6,6 +6,7 @@ import io.locker.testsupport.outage.OutageContract;
 import io.locker.testsupport.outage.PasswordLogin;
 import io.locker.testsupport.server.FaultProxy;
 import io.locker.testsupport.server.RabbitLaunchConfig;
+import io.locker.testsupport.server.RabbitTestCluster;
 import io.locker.testsupport.server.ServerLaunchConfig;
 import io.locker.testsupport.server.TestServer;
 import java.util.Optional;

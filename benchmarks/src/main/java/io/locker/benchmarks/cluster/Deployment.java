@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** A replicated backend on this machine, and the steps that its operator takes. For use by one thread. */
 public interface Deployment extends AutoCloseable {
@@ -54,6 +55,11 @@ public interface Deployment extends AutoCloseable {
         }
     }
 
+    /** Returns the proxies between the servers; empty if the servers reach each other directly. */
+    default Optional<PeerNetwork> network() {
+        return Optional.empty();
+    }
+
     /** Replaces a failed leader. Does nothing if the servers elect one themselves. */
     default void promoteStandby() {}
 
@@ -74,5 +80,6 @@ public interface Deployment extends AutoCloseable {
     @Override
     default void close() {
         servers().forEach(TestServer::close);
+        network().ifPresent(PeerNetwork::close);
     }
 }

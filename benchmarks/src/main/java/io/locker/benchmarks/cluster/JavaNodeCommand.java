@@ -2,6 +2,9 @@ package io.locker.benchmarks.cluster;
 
 import io.locker.testkit.ChildJvm;
 import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +29,17 @@ final class JavaNodeCommand {
         command.add(main);
         command.addAll(arguments);
         return command;
+    }
+
+    /** Returns the option with which a JVM resolves names only by these lines of a hosts file. */
+    static String hostsOption(List<String> lines) {
+        try {
+            Path file = Files.createTempFile("locker-hosts-", "");
+            file.toFile().deleteOnExit();
+            return "-Djdk.net.hosts.file=" + Files.write(file, lines);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A node runs in a directory of its own. */

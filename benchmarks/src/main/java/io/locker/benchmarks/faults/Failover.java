@@ -1,12 +1,13 @@
 package io.locker.benchmarks.faults;
 
 import io.locker.benchmarks.cluster.Deployment;
-import io.locker.benchmarks.cluster.LockerDeployment;
+import io.locker.benchmarks.cluster.PeerNetwork;
 import io.locker.benchmarks.faults.Fault.Target;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServer;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 
 /** Injects the faults of a replicated set-up, one at a time. For use by one thread. */
 final class Failover {
@@ -26,8 +27,8 @@ final class Failover {
     }
 
     static boolean applies(Fault fault, FaultSetup replicated) {
-        return fault == Fault.LEADER_PARTITIONED
-                ? replicated == FaultSetup.LOCKER_CLUSTER
+        return fault == Fault.LEADER_PARTITIONED || fault == Fault.ALL_PARTITIONED
+                ? replicated.canBePartitioned()
                 : fault.target == Target.CLUSTER;
     }
 
@@ -37,17 +38,20 @@ final class Failover {
         switch (fault) {
             case LEADER_KILLED -> takeOut(leader, leader::kill);
             case LEADER_FROZEN -> takeOut(leader, leader::freeze);
-            case LEADER_PARTITIONED -> {
-                LockerDeployment nodes = (LockerDeployment) servers;
-                nodes.isolate(leader);
-                Await.letPass(absence);
-                nodes.endPartition();
-            }
+            case LEADER_PARTITIONED -> isolate(List.of(leader), absence);
+            case ALL_PARTITIONED -> isolate(servers.servers(), Fault.OUTAGE);
             case ROLLING_RESTART -> restartInTurn(leader);
             default -> throw new IllegalArgumentException("This fault needs a single server. fault=" + fault);
         }
         servers.awaitHealthy();
         leaderHasChanged = !servers.leader().equals(leader);
+    }
+
+    private void isolate(List<TestServer> isolated, Duration time) {
+        PeerNetwork network = servers.network().orElseThrow();
+        network.partition(servers.servers(), isolated);
+        Await.letPass(time);
+        network.heal();
     }
 
     private void takeOut(TestServer leader, Runnable fault) {

@@ -1,5 +1,7 @@
 package io.locker.benchmarks.faults;
 
+import java.time.Duration;
+
 /** The faults of the matrix. */
 enum Fault {
     RESET("reset", Target.NETWORK),
@@ -15,7 +17,11 @@ enum Fault {
     LEADER_KILLED("leader killed", Target.CLUSTER),
     LEADER_FROZEN("leader frozen", Target.CLUSTER),
     LEADER_PARTITIONED("leader partitioned", Target.CLUSTER),
+    ALL_PARTITIONED("all partitioned, 20 s", Target.CLUSTER),
     ROLLING_RESTART("rolling restart", Target.CLUSTER);
+
+    /** The length of the faults that a hold with the default lease should outlast. */
+    static final Duration OUTAGE = Duration.ofSeconds(20);
 
     /** A network fault hits one client. The others hit all clients of the process, server or cluster at once. */
     enum Target {
@@ -31,5 +37,15 @@ enum Fault {
     Fault(String title, Target target) {
         this.title = title;
         this.target = target;
+    }
+
+    /** Returns whether a victim's hold can survive this fault. Otherwise it must end. */
+    boolean sparesHolds() {
+        return this != KILL && this != LONG_STALL;
+    }
+
+    /** Returns whether a victim's wait can survive this fault. */
+    boolean sparesWaiters() {
+        return this != KILL;
     }
 }

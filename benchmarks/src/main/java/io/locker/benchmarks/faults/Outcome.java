@@ -20,6 +20,10 @@ record Outcome(
         int handOvers) {
     static final long NOT_RECOVERED = Long.MAX_VALUE;
 
+    boolean waiterSurvived() {
+        return waitFailure.isEmpty();
+    }
+
     /** Returns the components, separated by tabs. */
     String line() {
         return String.join(

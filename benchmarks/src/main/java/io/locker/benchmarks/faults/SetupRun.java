@@ -1,5 +1,7 @@
 package io.locker.benchmarks.faults;
 
+import static io.locker.benchmarks.faults.Fault.OUTAGE;
+
 import io.locker.benchmarks.cluster.Deployment;
 import io.locker.benchmarks.faults.Fault.Target;
 import io.locker.benchmarks.faults.Lane.Injection;
@@ -27,11 +29,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Runs all faults on one set-up, with its own servers, a process for the victims and one for the rival. */
 final class SetupRun implements AutoCloseable {
-    private static final Duration OUTAGE = Duration.ofSeconds(20);
     private static final Duration TIME_TO_QUEUE = Duration.ofSeconds(2);
 
     /** Faults begin at a random time in this span, so that they meet the renewals at different points. */
@@ -41,9 +43,6 @@ final class SetupRun implements AutoCloseable {
 
     /** One victim of a failover keeps taking locks, and one stays idle. All set-ups share the machine's processors. */
     private static final int VICTIMS_PER_FAILOVER = 2;
-
-    /** Without a server only two faults apply, so each runs more often. */
-    private static final int ROUNDS_WITHOUT_SERVER = 10;
 
     private final FaultSetup setup;
     private final Plan plan;
@@ -63,15 +62,18 @@ final class SetupRun implements AutoCloseable {
      * @param logs the directory for the clients' logs
      */
     record Plan(List<Fault> faults, int lanes, int repeats, int failovers, Path logs) {
-        /** Returns the plans of a set-up's runs. Each failover takes minutes, so each has servers of its own. */
-        List<Plan> runsOf(FaultSetup setup) {
-            if (!setup.isReplicated()) {
-                return List.of(this);
+        /** Returns this plan with only the faults that apply to a set-up. */
+        Plan of(FaultSetup setup) {
+            List<Fault> applicable =
+                    faults.stream().filter(fault -> applies(fault, setup)).toList();
+            return new Plan(applicable, setup.isReplicated() ? VICTIMS_PER_FAILOVER : lanes, repeats, failovers, logs);
+        }
+
+        private static boolean applies(Fault fault, FaultSetup setup) {
+            if (setup.isReplicated()) {
+                return Failover.applies(fault, setup);
             }
-            return faults.stream()
-                    .filter(fault -> Failover.applies(fault, setup))
-                    .map(fault -> new Plan(List.of(fault), VICTIMS_PER_FAILOVER, repeats, failovers, logs))
-                    .toList();
+            return setup == FaultSetup.FILE ? fault.target == Target.PROCESS : fault.target != Target.CLUSTER;
         }
     }
 
@@ -87,8 +89,13 @@ final class SetupRun implements AutoCloseable {
         lanes = Executors.newFixedThreadPool(plan.lanes());
     }
 
-    /** Calls {@code started} when the server and both processes have granted a first lock. */
-    void run(Runnable started) throws Exception {
+    /**
+     * Runs the plan.
+     *
+     * @param started called when the server and both processes have granted a first lock
+     * @param hasTime whether there is time to repeat a failover
+     */
+    void run(Runnable started, BooleanSupplier hasTime) throws Exception {
         Files.deleteIfExists(log());
         ChildProcess victims = startHost();
         try (ChildProcess rivals = startHost()) {
@@ -96,13 +103,11 @@ final class SetupRun implements AutoCloseable {
             warmUp(victims);
             started.run();
             if (deployment.isPresent()) {
-                runFailovers(deployment.get(), victims, rivals);
+                runFailovers(deployment.get(), victims, rivals, hasTime);
                 return;
             }
             ChildClient rival = setUp(() -> setup.open(rivals, address));
-            if (server.isPresent()) {
-                runNetworkFaults(victims, rival);
-            }
+            runNetworkFaults(victims, rival);
             for (Fault fault : sharedFaults()) {
                 runSharedFault(fault, victims, rival);
                 if (fault == Fault.KILL) {
@@ -124,8 +129,7 @@ final class SetupRun implements AutoCloseable {
     }
 
     private Path log() {
-        String failover = setup.isReplicated() ? "-" + plan.faults().get(0) : "";
-        return plan.logs().resolve("faults-" + setup + failover + ".log");
+        return plan.logs().resolve("faults-" + setup + ".log");
     }
 
     private ChildProcess startHost() {
@@ -135,14 +139,9 @@ final class SetupRun implements AutoCloseable {
     }
 
     private List<Fault> sharedFaults() {
-        List<Fault> faults = new ArrayList<>();
-        for (int round = 0; round < (server.isPresent() ? 1 : ROUNDS_WITHOUT_SERVER); round++) {
-            plan.faults().stream()
-                    .filter(fault ->
-                            fault.target == Target.PROCESS || (fault.target == Target.SERVER && server.isPresent()))
-                    .forEach(faults::add);
-        }
-        return faults;
+        return plan.faults().stream()
+                .filter(fault -> fault.target != Target.NETWORK)
+                .toList();
     }
 
     private void runNetworkFaults(ChildProcess victims, ChildClient rival) throws Exception {
@@ -180,10 +179,14 @@ final class SetupRun implements AutoCloseable {
         runAll(observations);
     }
 
-    private void runFailovers(Deployment servers, ChildProcess victims, ChildProcess rivals) throws Exception {
+    private void runFailovers(Deployment servers, ChildProcess victims, ChildProcess rivals, BooleanSupplier hasTime)
+            throws Exception {
         Failover failover = new Failover(servers, setup.lease());
-        for (Fault fault : plan.faults()) {
-            for (int injection = 0; injection < plan.failovers(); injection++) {
+        for (int round = 0; round < plan.failovers(); round++) {
+            for (Fault fault : plan.faults()) {
+                if (round > 0 && !hasTime.getAsBoolean()) {
+                    return;
+                }
                 servers.awaitHealthy();
                 // A failover can replace a server, so each one has a new rival with the current address.
                 ChildClient rival = setUp(() -> setup.open(rivals, servers.address()));

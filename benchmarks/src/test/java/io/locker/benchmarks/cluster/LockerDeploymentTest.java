@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.TestServer;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,11 +19,12 @@ final class LockerDeploymentTest {
             nodes.awaitHealthy();
             TestServer leader = nodes.leader();
 
-            nodes.isolate(leader);
+            PeerNetwork network = nodes.network().orElseThrow();
+            network.partition(nodes.servers(), List.of(leader));
             Await.until("another node leads", () -> !nodes.leader().equals(leader));
             assertThat(nodes.isHealthy()).isFalse();
 
-            nodes.endPartition();
+            network.heal();
             nodes.awaitHealthy();
         }
     }

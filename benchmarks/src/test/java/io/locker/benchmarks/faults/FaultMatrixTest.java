@@ -3,6 +3,7 @@ package io.locker.benchmarks.faults;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.benchmarks.faults.Lane.Injection;
 import io.locker.benchmarks.lab.ChildProcess;
 import io.locker.benchmarks.lab.Report;
 import io.locker.testkit.Await;
@@ -87,13 +88,32 @@ class FaultMatrixTest {
                 new Outcome(Fault.RESET, false, Optional.of("threw"), notRecovered, List.of(), 0))) {
             matrix.add(FaultSetup.REDIS, outcome);
         }
+        matrix.addDuration(FaultSetup.REDIS, new Injection(Fault.RESTART, 0, 2_500_000_000L));
         assertThat(Files.readAllLines(directory.resolve("faults.tsv")))
                 .contains("REDIS\tRESET\tlost\tgranted\t\tplanted\t0");
 
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         matrix.print(new Report("faults", new PrintStream(printed, true, UTF_8)));
 
-        assertThat(printed.toString(UTF_8).lines()).contains("| reset | 3 | 1 | 2 | 1.5 (timeout) | **1** |");
+        assertThat(printed.toString(UTF_8).lines())
+                .contains(
+                        "| `redis:` | 1 of 3 | 2 of 3 | reset: 2 of 3 holds lost, 1 of 3 waiters failed,"
+                                + " 1 of 3 with a violation | 2.5 | **1** |",
+                        "| `redis:` | 1.5 (timeout) | - | - | - | - | - | - | - | - | - |");
+    }
+
+    @Test
+    void aHoldThatMustEndIsAnExceptionOnlyIfItSurvives(@TempDir Path directory) throws IOException {
+        FaultMatrix matrix = new FaultMatrix(directory);
+        for (Outcome outcome : List.of(
+                new Outcome(Fault.KILL, false, Optional.of("ended"), OptionalLong.empty(), List.of(), 0),
+                new Outcome(Fault.LONG_STALL, false, Optional.empty(), OptionalLong.empty(), List.of(), 0),
+                new Outcome(Fault.LONG_STALL, true, Optional.empty(), OptionalLong.empty(), List.of(), 0))) {
+            matrix.add(FaultSetup.REDIS, outcome);
+        }
+
+        assertThat(Files.readAllLines(directory.resolve("faults.md")))
+                .contains("| `redis:` | - | 2 of 2 | stall beyond the lease: 1 of 2 holds not ended | - | 0 |");
     }
 
     @Test
@@ -101,6 +121,9 @@ class FaultMatrixTest {
         FaultMatrix matrix = new FaultMatrix(directory);
         matrix.addLeaderChange(FaultSetup.ETCD_CLUSTER, Fault.LEADER_KILLED, true);
         matrix.addLeaderChange(FaultSetup.ETCD_CLUSTER, Fault.ROLLING_RESTART, false);
+        for (long nanos : List.of(44_000_000_000L, 41_000_000_000L)) {
+            matrix.addDuration(FaultSetup.ETCD_CLUSTER, new Injection(Fault.LEADER_KILLED, 0, nanos));
+        }
         for (Fault fault : List.of(Fault.LEADER_KILLED, Fault.LEADER_KILLED, Fault.ROLLING_RESTART)) {
             matrix.add(
                     FaultSetup.ETCD_CLUSTER,
@@ -109,7 +132,7 @@ class FaultMatrixTest {
 
         assertThat(Files.readAllLines(directory.resolve("faults.md")))
                 .contains(
-                        "| `etcd:`, three nodes | leader killed | 1 | 1 | 2 | 0 | 2 | 2.0 (2.0) | 14 | 0 |",
-                        "| `etcd:`, three nodes | rolling restart | 1 | 0 | 1 | 0 | 1 | 2.0 (2.0) | 7 | 0 |");
+                        "| `etcd:`, three nodes | leader killed | 41 to 44 | 1 of 1 | 0 of 2 | 2 of 2 | 2.0 | 14 | 0 |",
+                        "| `etcd:`, three nodes | rolling restart | - | 0 of 1 | 0 of 1 | 1 of 1 | 2.0 | 7 | 0 |");
     }
 }

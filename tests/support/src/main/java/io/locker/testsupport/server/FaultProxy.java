@@ -2,6 +2,7 @@ package io.locker.testsupport.server;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -20,6 +21,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 
 /**
  * A TCP proxy between clients and a server on this machine. It closes connections, and delays or discards their data.
@@ -48,6 +50,8 @@ public final class FaultProxy implements AutoCloseable {
     private volatile boolean silent;
     private volatile boolean advertisesItself;
     private volatile long oneWayNanos;
+    private volatile long connectNanos;
+    private volatile IntPredicate blockedClients = clientPort -> false;
     private boolean frozen;
 
     /**
@@ -170,7 +174,7 @@ public final class FaultProxy implements AutoCloseable {
 
     private void connect(Socket client) {
         try {
-            Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
+            Socket server = connectToServer();
             server.setTcpNoDelay(true);
             client.setTcpNoDelay(true);
             sockets.add(server);
@@ -181,15 +185,31 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
+    private Socket connectToServer() throws IOException {
+        long began = System.nanoTime();
+        while (true) {
+            try {
+                return new Socket(InetAddress.getLoopbackAddress(), port);
+            } catch (ConnectException refused) {
+                if (System.nanoTime() - began >= connectNanos) {
+                    throw refused;
+                }
+                LockSupport.parkNanos(connectNanos / 20);
+            }
+        }
+    }
+
     private void copy(Socket from, Socket to, Direction direction) {
         byte[] buffer = new byte[65_536];
+        int clientPort = (direction == Direction.REQUESTS ? from : to).getPort();
+        BooleanSupplier isBlocked = () -> blocked.contains(direction) || blockedClients.test(clientPort);
         try {
             for (int n = from.getInputStream().read(buffer);
                     n >= 0;
                     n = from.getInputStream().read(buffer)) {
                 bytes.addAndGet(n);
                 LockSupport.parkNanos(oneWayNanos);
-                waitWhile(() -> frozen || stuck.contains(from) || blocked.contains(direction));
+                waitWhile(() -> frozen || stuck.contains(from) || isBlocked.getAsBoolean());
                 boolean reply = direction == Direction.REPLIES;
                 if (reply && advertisesItself) {
                     replaceKafkaAddress(buffer, n);
@@ -202,7 +222,7 @@ public final class FaultProxy implements AutoCloseable {
             // Cut.
         }
         // The end of a connection travels like its data.
-        waitWhile(() -> blocked.contains(direction));
+        waitWhile(isBlocked);
         closeQuietly(from);
         if (!isDropped(from, to)) {
             closeQuietly(to);
@@ -262,6 +282,25 @@ public final class FaultProxy implements AutoCloseable {
         blocked.add(direction);
     }
 
+    /**
+     * Blocks both directions of some connections, including new ones, until {@link #thaw}.
+     *
+     * @param clientPorts chooses the connections by the port at the client's end
+     */
+    public void blockClients(IntPredicate clientPorts) {
+        blockedClients = clientPorts;
+    }
+
+    /**
+     * Repeats a connection attempt that the server refuses. A client that would do so itself cannot, because the proxy
+     * has already accepted its connection.
+     *
+     * @param patience for how long to repeat it
+     */
+    public void retryRefusalsFor(Duration patience) {
+        connectNanos = patience.toNanos();
+    }
+
     /** Closes the open connections with a TCP reset. */
     public void reset() {
         for (Socket socket : sockets) {
@@ -278,6 +317,7 @@ public final class FaultProxy implements AutoCloseable {
     public void thaw() {
         stuck.clear();
         blocked.clear();
+        blockedClients = clientPort -> false;
         setFrozen(false);
     }
 
