@@ -33,7 +33,7 @@ public interface Deployment extends AutoCloseable {
     default void awaitHealthy() {
         try {
             Await.until(Duration.ofSeconds(90), "the servers are healthy", () -> {
-                Await.letPass(Duration.ofMillis(250)); // a check is too costly to repeat at once
+                Await.letPass(Duration.ofMillis(500)); // a check is too costly to repeat at once
                 return isHealthy();
             });
         } catch (Await.OutOfTime e) {

@@ -30,7 +30,11 @@ public final class LockerDeployment implements Deployment {
     public static LockerDeployment start() {
         Ports ports = Ports.free(NODES);
         PeerNetwork network = new PeerNetwork();
-        List<String> javaOptions = List.of(JavaNodeCommand.hostsOption(List.of(PeerNetwork.HOST + " " + HOST)));
+        // The optimizing compiler would take the processors from other set-ups after each restart.
+        List<String> javaOptions = List.of(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                JavaNodeCommand.hostsOption(List.of(PeerNetwork.HOST + " " + HOST)));
         List<ServerLaunchConfig> nodes = new ArrayList<>();
         for (int node = 0; node < NODES; node++) {
             network.addProxy(node, ports.peers().get(node));

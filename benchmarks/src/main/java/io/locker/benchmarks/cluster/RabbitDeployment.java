@@ -20,7 +20,9 @@ public final class RabbitDeployment implements Deployment {
     private static final String LEADER = "{ok, writer}";
     private static final String REPLICA = "{ok, replica}";
 
-    private final RabbitTestCluster cluster = new RabbitTestCluster(RabbitLaunchConfig.PLAIN);
+    /** By default, the first node would look ten times for the others, which start after it. */
+    private final RabbitTestCluster cluster =
+            new RabbitTestCluster(RabbitLaunchConfig.PLAIN.with("cluster_formation.discovery_retry_limit = 1"));
 
     @Override
     public String address() {

@@ -56,7 +56,7 @@ final class FaultTables {
             }
         });
         return table("Single servers", SURVIVAL_HEAD, survival)
-                + table("Next grant in s, median (max)", NEXT_GRANT_HEAD, nextGrant)
+                + table("Next grant in s, at most", NEXT_GRANT_HEAD, nextGrant)
                 + table("Failovers", FAILOVER_HEAD, failovers);
     }
 
@@ -99,8 +99,7 @@ final class FaultTables {
         List<String> columns = new ArrayList<>(List.of(setup.title()));
         for (Fault fault : SINGLE_FAULTS) {
             Samples times = Samples.of(recoveries(victims(row, fault::equals)));
-            columns.add(
-                    times.count() == 0 ? Report.UNKNOWN : seconds(times.median()) + " (" + seconds(times.max()) + ")");
+            columns.add(times.count() == 0 ? Report.UNKNOWN : seconds(times.max()));
         }
         return columns;
     }

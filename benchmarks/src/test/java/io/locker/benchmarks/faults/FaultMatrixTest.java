@@ -99,7 +99,7 @@ class FaultMatrixTest {
                 .contains(
                         "| `redis:` | 1 of 3 | 2 of 3 | reset: 2 of 3 holds lost, 1 of 3 waiters failed,"
                                 + " 1 of 3 with a violation | 2.5 | **1** |",
-                        "| `redis:` | 1.5 (timeout) | - | - | - | - | - | - | - | - | - |");
+                        "| `redis:` | timeout | - | - | - | - | - | - | - | - | - |");
     }
 
     @Test

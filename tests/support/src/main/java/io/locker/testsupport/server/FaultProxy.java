@@ -202,14 +202,14 @@ public final class FaultProxy implements AutoCloseable {
     private void copy(Socket from, Socket to, Direction direction) {
         byte[] buffer = new byte[65_536];
         int clientPort = (direction == Direction.REQUESTS ? from : to).getPort();
-        BooleanSupplier isBlocked = () -> blocked.contains(direction) || blockedClients.test(clientPort);
         try {
             for (int n = from.getInputStream().read(buffer);
                     n >= 0;
                     n = from.getInputStream().read(buffer)) {
                 bytes.addAndGet(n);
                 LockSupport.parkNanos(oneWayNanos);
-                waitWhile(() -> frozen || stuck.contains(from) || isBlocked.getAsBoolean());
+                waitWhileBlocked(clientPort);
+                waitWhile(() -> frozen || stuck.contains(from) || blocked.contains(direction));
                 boolean reply = direction == Direction.REPLIES;
                 if (reply && advertisesItself) {
                     replaceKafkaAddress(buffer, n);
@@ -222,12 +222,21 @@ public final class FaultProxy implements AutoCloseable {
             // Cut.
         }
         // The end of a connection travels like its data.
-        waitWhile(isBlocked);
+        waitWhileBlocked(clientPort);
+        waitWhile(() -> blocked.contains(direction));
         closeQuietly(from);
         if (!isDropped(from, to)) {
             closeQuietly(to);
         }
         sockets.remove(from);
+    }
+
+    /** Tests the port without the lock, because a slow test must not hold up other connections. */
+    private void waitWhileBlocked(int clientPort) {
+        IntPredicate chosen = blockedClients;
+        if (chosen.test(clientPort)) {
+            waitWhile(() -> chosen.equals(blockedClients));
+        }
     }
 
     private boolean isDropped(Socket from, Socket to) {

@@ -26,11 +26,16 @@ public final class RabbitTestCluster implements AutoCloseable {
                 "cluster_formation.classic_config.nodes.1 = " + name + "1@localhost",
                 "cluster_formation.classic_config.nodes.2 = " + name + "2@localhost",
                 "cluster_formation.classic_config.nodes.3 = " + name + "3@localhost");
-        for (int i = 1; i <= 3; i++) {
-            nodes.add(TestServers.own(kind.withVariables(
-                    "RABBITMQ_NODENAME=" + name + i + "@localhost",
-                    "RABBITMQ_ERLANG_COOKIE=" + name,
-                    "ERL_EPMD_PORT=" + epmdPort)));
+        try {
+            for (int i = 1; i <= 3; i++) {
+                nodes.add(TestServers.own(kind.withVariables(
+                        "RABBITMQ_NODENAME=" + name + i + "@localhost",
+                        "RABBITMQ_ERLANG_COOKIE=" + name,
+                        "ERL_EPMD_PORT=" + epmdPort)));
+            }
+        } catch (RuntimeException | Error e) {
+            close();
+            throw e;
         }
     }
 
