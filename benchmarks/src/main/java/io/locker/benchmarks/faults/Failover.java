@@ -27,7 +27,7 @@ final class Failover {
     }
 
     static boolean applies(Fault fault, FaultSetup replicated) {
-        return fault == Fault.LEADER_PARTITIONED || fault == Fault.ALL_PARTITIONED
+        return (fault == Fault.LEADER_PARTITIONED || fault == Fault.ALL_PARTITIONED)
                 ? replicated.canBePartitioned()
                 : fault.target == Target.CLUSTER;
     }
