@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A replica set of three members with MongoDB's default settings. */
+/** A replica set of three members with MongoDB's default election timeout. */
 @Tag("slow")
 final class MongoReplicaSetTest {
     @AutoClose

@@ -39,7 +39,8 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
     }
 
     /**
-     * Starts a replica set, and waits until it has a primary.
+     * Starts a replica set, and waits until it has a primary. A new primary catches up for at most 2 s, as the
+     * backend's page advises; by default it would wait 10 s for a frozen member.
      *
      * @param size the number of members
      * @param electionTimeout the time after which the members replace a silent primary
@@ -126,7 +127,13 @@ public record MongoLaunchConfig(Topology topology, List<String> flags) implement
                 .mapToObj(i -> Map.of("_id", i, "host", "127.0.0.1:" + ports.get(i)))
                 .toList();
         int timeout = (int) electionTimeout.toMillis();
-        Map<String, ?> settings = Map.of("electionTimeoutMillis", timeout, "heartbeatIntervalMillis", timeout / 5);
+        Map<String, ?> settings = Map.of(
+                "electionTimeoutMillis",
+                timeout,
+                "heartbeatIntervalMillis",
+                timeout / 5,
+                "catchUpTimeoutMillis",
+                2_000);
         String unused = MongoWire.run(
                 ports.get(0),
                 "replSetInitiate",
