@@ -74,10 +74,11 @@ abstract class LeaseContract extends ContractPart {
         take(client).release();
         CallCounts released = client.faults().calls();
 
-        Await.always(
-                lease.multipliedBy(3),
-                "no request for the lock",
-                () -> client.faults().calls().since(released).roundTrips() == 0);
+        // A subscription that begins only now makes the client read once, because it may have missed a wake-up.
+        Await.always(lease.multipliedBy(3), "no request for the lock", () -> {
+            CallCounts later = client.faults().calls().since(released);
+            return later.roundTrips() <= Math.min(1, later.reads());
+        });
 
         client.locker().close();
         CallCounts closed = client.faults().calls();

@@ -65,9 +65,9 @@ public abstract class StoreFailoverContract {
             for (int round = 0; round < 3; round++) {
                 TestServer leader = cluster.leader();
                 leader.kill();
-                awaitClients(CLIENTS, RECOVERY);
+                awaitEverybody(cluster, RECOVERY);
                 leader.restart();
-                awaitClients(CLIENTS, RECOVERY);
+                awaitEverybody(cluster, RECOVERY);
             }
         });
     }
