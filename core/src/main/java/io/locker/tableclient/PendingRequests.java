@@ -158,7 +158,7 @@ final class PendingRequests {
         return all;
     }
 
-    /** Drops all requests of a session, which is over, and returns them. */
+    /** Drops all requests of a session that has ended, and returns them. */
     List<PendingRequest> end(String session) {
         SessionRequests numbers = sessions.remove(session);
         List<PendingRequest> left = numbers == null ? List.of() : List.copyOf(numbers.open.values());

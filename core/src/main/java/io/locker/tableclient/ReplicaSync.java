@@ -19,7 +19,7 @@ final class ReplicaSync {
     private static final long REFOLLOW_DELAY = 20_000_000L;
     private static final long RESTART_DELAY = 5_000_000_000L;
     private static final int MAX_MISMATCHES = 10;
-    /** The number of slots without any delivery after which an appended barrier may have been lost. */
+    /** If the log delivers nothing for this many slots, an appended barrier may have been lost. */
     private static final int QUIET_SLOTS = 20;
 
     /** The position of a delivered entry relative to those that have been applied. */

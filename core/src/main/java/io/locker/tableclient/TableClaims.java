@@ -351,7 +351,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         stands(claim, standing, now);
     }
 
-    /** Ends a hold whose upgrade has a fallen token, and returns whether it did. */
+    /** Ends a hold whose upgrade got a token that is too low, and returns whether it did. */
     private boolean loseIfFallen(TableClaim claim, Grant converted) {
         long revision = converted.token() / FencingToken.STEP;
         tokens.observe(revision);

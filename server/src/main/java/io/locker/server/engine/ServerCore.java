@@ -477,9 +477,4 @@ final class ServerCore {
                 : new NotServingException(
                         "This node has just been elected and is not serving clients yet. node=" + node, leader);
     }
-
-    /** Returns the sessions whose events go to a connection. For tests. */
-    List<String> sessionsOn(ClientConnectionState connection) {
-        return new ArrayList<>(connection.sessions());
-    }
 }
