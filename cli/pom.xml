@@ -25,7 +25,7 @@
     <rabbitmq.groups>com.rabbitmq,org.slf4j</rabbitmq.groups>
     <zookeeper.groups>org.apache.zookeeper,org.apache.yetus,commons-io,io.netty,org.slf4j</zookeeper.groups>
     <mysql.groups>org.mariadb.jdbc,org.slf4j</mysql.groups>
-    <locker.groups>io.grpc,io.perfmark,com.google.android,com.google.api.grpc,com.google.code.findbugs,com.google.code.gson,com.google.errorprone,com.google.guava,com.google.j2objc,com.google.protobuf,org.codehaus.mojo</locker.groups>
+    <locker.groups>io.grpc,io.perfmark,com.google.android,com.google.api.grpc,com.google.code.findbugs,com.google.code.gson,com.google.guava,com.google.j2objc,com.google.protobuf,org.codehaus.mojo</locker.groups>
     <etcd.groups>${locker.groups}</etcd.groups>
     <kubernetes.groups>com.grack,org.snakeyaml</kubernetes.groups>
     <mongodb.groups>org.mongodb,org.slf4j</mongodb.groups>

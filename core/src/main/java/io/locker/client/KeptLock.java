@@ -1,5 +1,6 @@
 package io.locker.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Loss;
 import io.locker.driver.ClientContext;
@@ -43,14 +44,21 @@ final class KeptLock {
     private final ClaimReporter reporter;
     private final TimeSource time;
     private final AcquireParameters first;
+
+    @GuardedBy("mutex")
     private final KeptGrant period;
+
     private final Keeping keeping = new Keeping(this::end, new CompletableFuture<>());
     private final Semaphore turn = new Semaphore(1, true);
     private final ReentrantLock mutex = new ReentrantLock();
     private volatile long sliceEnd;
     private volatile boolean ended;
     private volatile @Nullable ClientHold grant;
+
+    @GuardedBy("mutex")
     private @Nullable KeptHold borrower;
+
+    @GuardedBy("mutex")
     private boolean endedInUse;
 
     KeptLock(ClientContext client, Acquirer acquirer, ClaimReporter reporter, AcquireParameters first) {

@@ -1,5 +1,6 @@
 package io.locker.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.AcquireOptions;
 import io.locker.protocol.KeptGrant;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,10 +18,20 @@ final class KeptLockHeuristic {
 
     private final ReentrantLock mutex = new ReentrantLock();
     private volatile @Nullable KeptLock kept;
+
+    @GuardedBy("mutex")
     private AcquireOptions lastOptions = AcquireOptions.defaults();
+
+    @GuardedBy("mutex")
     private int streak;
+
+    @GuardedBy("mutex")
     private int ordinaryAcquires;
+
+    @GuardedBy("mutex")
     private long grantedAt;
+
+    @GuardedBy("mutex")
     private long cooldownEnd;
 
     KeptLockHeuristic(long now) {

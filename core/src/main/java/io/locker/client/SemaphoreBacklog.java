@@ -1,5 +1,6 @@
 package io.locker.client;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockName;
 import io.locker.driver.ClientContext;
 import io.locker.spi.TimeSource;
@@ -21,6 +22,8 @@ final class SemaphoreBacklog {
     private final ClientContext client;
     private final Set<AcquireAttempt> paused;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final Map<LockName, Waiters> byName = new HashMap<>();
 
     private static final class Waiters {

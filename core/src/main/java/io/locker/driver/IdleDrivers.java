@@ -1,5 +1,6 @@
 package io.locker.driver;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockName;
 import io.locker.spi.TimeSource;
 import java.util.ArrayList;
@@ -17,7 +18,10 @@ final class IdleDrivers {
     private final long interval;
     private final ReentrantLock mutex = new ReentrantLock();
     private final RecentLocks recent = new RecentLocks();
+
+    @GuardedBy("mutex")
     private List<StoreLockDriver> drivers = new ArrayList<>();
+
     private volatile TimeSource.@Nullable Timer timer;
 
     IdleDrivers(ClientContext client, long intervalNanos) {

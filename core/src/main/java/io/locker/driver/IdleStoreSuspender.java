@@ -1,5 +1,6 @@
 package io.locker.driver;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
 import java.util.concurrent.locks.ReentrantLock;
@@ -15,6 +16,8 @@ final class IdleStoreSuspender {
     private final BooleanSupplier hasSessions;
     private final ReentrantLock mutex = new ReentrantLock();
     private volatile boolean used;
+
+    @GuardedBy("mutex")
     private TimeSource.@Nullable Timer timer;
 
     IdleStoreSuspender(ClientContext client, StoreBackend store, BooleanSupplier hasSessions) {
@@ -39,6 +42,7 @@ final class IdleStoreSuspender {
         }
     }
 
+    @GuardedBy("mutex")
     private void scheduleCheck() {
         if (!client.isClosed()) {
             timer = client.time()

@@ -1,5 +1,6 @@
 package io.locker.driver;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.internal.failure.BackendBugException;
@@ -33,9 +34,15 @@ final class LogFollower {
     private final LogBackend log;
     private final CatchUpReporter catchUp = new CatchUpReporter();
     private final ReentrantLock guard = new ReentrantLock();
+
+    @GuardedBy("guard")
     private @Nullable Subscription subscription;
+
     private final LogThrottle stopErrors = new LogThrottle();
+
+    @GuardedBy("guard")
     private boolean closed;
+
     private boolean stopTold;
     private volatile boolean hasFollowed;
     private volatile boolean hasReceivedEntry;

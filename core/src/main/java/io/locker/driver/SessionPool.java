@@ -1,5 +1,6 @@
 package io.locker.driver;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DurationText;
 import io.locker.api.LimitReachedException;
@@ -11,6 +12,7 @@ import java.io.InputStream;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,15 +36,21 @@ public final class SessionPool {
 
     private final ClientContext client;
     private final ReentrantLock guard = new ReentrantLock();
+
+    @GuardedBy("guard")
     private final Map<Use, SessionDriver> byUse = new LinkedHashMap<>();
     /** Sessions that were replaced before their claims heard of the loss. Closing the client must end those too. */
+    @GuardedBy("guard")
     private final List<SessionDriver> replaced = new ArrayList<>();
 
     private final OutageLogger outages;
     /** The sessions that were used since the last idle check. An acquire finds them here without the mutex. */
     private final Map<Use, SessionDriver> used = new ConcurrentHashMap<>();
 
+    @GuardedBy("guard")
     private TimeSource.@Nullable Timer idleCheck;
+
+    @GuardedBy("guard")
     private boolean closed;
 
     public SessionPool(ClientContext client) {
@@ -93,7 +101,11 @@ public final class SessionPool {
                 return markUsed(use, present);
             }
             replaced.removeIf(SessionDriver::isLossTold);
-            byUse.values().removeIf(this::retireIfOver);
+            for (Iterator<SessionDriver> each = byUse.values().iterator(); each.hasNext(); ) {
+                if (retireIfOver(each.next())) {
+                    each.remove();
+                }
+            }
             used.values().retainAll(byUse.values());
             List<Duration> leases = byUse.keySet().stream()
                     .filter(other -> other.place.equals(use.place))
@@ -114,6 +126,7 @@ public final class SessionPool {
         }
     }
 
+    @GuardedBy("guard")
     private SessionDriver markUsed(Use use, SessionDriver session) {
         used.put(use, session);
         if (closesWhenIdle(session)) {
@@ -126,6 +139,7 @@ public final class SessionPool {
         return session.adapter().suspendsWhenIdle() || !session.lease().equals(client.lease());
     }
 
+    @GuardedBy("guard")
     private void scheduleIdleCheck() {
         if (idleCheck == null && !closed) {
             idleCheck = client.time()
@@ -173,6 +187,7 @@ public final class SessionPool {
         }
     }
 
+    @GuardedBy("guard")
     private boolean retireIfOver(SessionDriver session) {
         if (session.overdue() == null) {
             return session.isOver();

@@ -1,5 +1,6 @@
 package io.locker.election;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Election;
 import io.locker.api.FencingToken;
 import io.locker.api.Hold;
@@ -36,8 +37,13 @@ final class HeldLeadership implements Leadership {
     private volatile @Nullable Thread body;
     private volatile @Nullable String next;
     private volatile boolean othersWaited;
+
+    @GuardedBy("mutex")
     private TimeSource.@Nullable Timer timer;
+
+    @GuardedBy("mutex")
     private boolean over;
+
     private volatile boolean bodiless;
 
     HeldLeadership(LockElection election, Hold hold) {

@@ -1,5 +1,6 @@
 package io.locker.election;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Hold;
 import io.locker.api.LockException;
 import java.time.Duration;
@@ -13,8 +14,14 @@ final class LeaderAttachmentWriter {
 
     private final Hold hold;
     private final ReentrantLock writing = new ReentrantLock();
+
+    @GuardedBy("writing")
     private boolean somethingIsThere;
+
+    @GuardedBy("writing")
     private boolean written;
+
+    @GuardedBy("writing")
     private boolean closed;
 
     /**
@@ -59,6 +66,7 @@ final class LeaderAttachmentWriter {
         }
     }
 
+    @GuardedBy("writing")
     private void write(String text) {
         written = true;
         if (text.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.locker.hold;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.DurationText;
 import io.locker.api.Loss;
 import io.locker.spi.TimeSource;
@@ -22,9 +23,17 @@ final class HoldNotifications {
     private final HoldLogger log;
     private final CompletableFuture<Loss> lost = new CompletableFuture<>();
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final List<ExpiryWarning> warnings = new ArrayList<>();
+
+    @GuardedBy("mutex")
     private final List<Runnable> whenContended = new ArrayList<>();
+
+    @GuardedBy("mutex")
     private boolean contended;
+
+    @GuardedBy("mutex")
     private boolean ended;
 
     HoldNotifications(Executor callbacks, TimeSource time, LongSupplier deadline, HoldLogger log) {
@@ -132,7 +141,11 @@ final class HoldNotifications {
         private final long before;
         private final Runnable action;
         private TimeSource.@Nullable Timer timer;
+
+        @GuardedBy("mutex")
         private long warnedOf;
+
+        @GuardedBy("mutex")
         private boolean warned;
 
         ExpiryWarning(long before, Runnable action) {

@@ -1,5 +1,6 @@
 package io.locker.hold;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.DeadlockException;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
@@ -24,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LocalDeadlockDetector {
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final Map<LockName, List<ActorHold>> holds = new HashMap<>();
+
+    @GuardedBy("mutex")
     private final Map<String, List<Wait>> waits = new HashMap<>();
 
     /**
@@ -111,6 +116,7 @@ public final class LocalDeadlockDetector {
     }
 
     /** Searches the wait-for graph for a path from the new waiter back to itself; empty if there is none. */
+    @GuardedBy("mutex")
     private List<String> findCycle(Wait newcomer) {
         Map<String, Wait> reachedBy = new HashMap<>();
         Deque<Wait> next = new ArrayDeque<>(List.of(newcomer));

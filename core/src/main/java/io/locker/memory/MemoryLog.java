@@ -1,5 +1,6 @@
 package io.locker.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.Capabilities;
 import io.locker.spi.Capability;
@@ -21,9 +22,16 @@ public final class MemoryLog {
     private final Capabilities capabilities;
     private final ReentrantLock guard = new ReentrantLock();
     private final Condition changed = guard.newCondition();
+
+    @GuardedBy("guard")
     private final List<LogBackend.Entry> entries = new ArrayList<>();
+
     private final long madeAt;
+
+    @GuardedBy("guard")
     private long first = 1;
+
+    @GuardedBy("guard")
     private LogBackend.@Nullable Snapshot newest;
 
     /**
@@ -77,6 +85,7 @@ public final class MemoryLog {
             return capabilities;
         }
 
+        @GuardedBy("guard")
         private void check() {
             if (closed) {
                 throw new BackendUnavailableException("The memory log is closed.", null);

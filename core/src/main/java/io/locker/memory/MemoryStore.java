@@ -1,5 +1,6 @@
 package io.locker.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockName;
 import io.locker.spi.LockRecord;
 import io.locker.spi.LockRecord.InboxEntry;
@@ -19,9 +20,17 @@ import org.jspecify.annotations.Nullable;
 /** Locks and sessions in memory. Times are microseconds of the callers' common clock. */
 final class MemoryStore {
     private final ReentrantLock guard = new ReentrantLock();
+
+    @GuardedBy("guard")
     private final Map<String, Slot> slots = new TreeMap<>(MemoryStore::byCodePoints);
+
+    @GuardedBy("guard")
     private final Map<String, Session> sessions = new TreeMap<>();
+
+    @GuardedBy("guard")
     private long lastRevision;
+
+    @GuardedBy("guard")
     private long lastEntry;
 
     /** The stored data of one lock. */
@@ -64,6 +73,7 @@ final class MemoryStore {
         }
     }
 
+    @GuardedBy("guard")
     private LockRecord record(LockName name, long now) {
         Slot slot = slots.get(name.value());
         return slot == null
@@ -111,6 +121,7 @@ final class MemoryStore {
         return result;
     }
 
+    @GuardedBy("guard")
     private void write(Slot slot, Swap swap, long now) {
         Set<String> taken = new TreeSet<>(swap.taken().ids());
         slot.inbox.removeIf(entry -> taken.contains(entry.id()));
@@ -120,6 +131,7 @@ final class MemoryStore {
         slot.writtenAt = swap.document() == null ? 0 : now;
     }
 
+    @GuardedBy("guard")
     private List<WakeListener> listeners(Set<String> wake) {
         if (wake.isEmpty()) {
             return List.of();

@@ -1,5 +1,6 @@
 package io.locker.memory;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.PriorityQueue;
@@ -9,8 +10,14 @@ import org.jspecify.annotations.Nullable;
 /** A clock for tests that advances only on request. Timers run on the thread that {@linkplain #advance advances} it. */
 public final class VirtualTime implements TimeSource {
     private final ReentrantLock guard = new ReentrantLock();
+
+    @GuardedBy("guard")
     private final PriorityQueue<Task> tasks = new PriorityQueue<>();
+
+    @GuardedBy("guard")
     private long now;
+
+    @GuardedBy("guard")
     private long count;
 
     /** Creates a clock that starts at zero. */

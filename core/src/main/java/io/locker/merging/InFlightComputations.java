@@ -1,5 +1,6 @@
 package io.locker.merging;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.MergeOptions;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** The computations that callers of this client wait for. All callers of one name share one operation. */
 final class InFlightComputations {
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final Map<LockName, Flight> byName = new HashMap<>();
 
     /** One call of a single flight. Only a blocking call on a client with an executor has a mailbox. */
@@ -33,7 +36,9 @@ final class InFlightComputations {
     /** The callers that share an operation. A turn runs the computation of the first caller that still waits. */
     final class Flight implements MergeWorkerConfig.BatchWorker {
         private final LockName name;
+
         private final Set<Caller> callers = new LinkedHashSet<>();
+
         private @Nullable QueuedOperation operation;
         private volatile Caller computing;
 

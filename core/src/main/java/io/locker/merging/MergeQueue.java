@@ -1,5 +1,6 @@
 package io.locker.merging;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LimitReachedException;
 import io.locker.api.LockName;
 import io.locker.api.OperationId;
@@ -27,11 +28,17 @@ final class MergeQueue {
     private final BatchLinger linger;
 
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final Deque<Submission> gathered = new ArrayDeque<>();
     /** The operations whose callers wait, by number. */
+    @GuardedBy("mutex")
     private final NavigableMap<Long, Submission> open = new TreeMap<>();
 
+    @GuardedBy("mutex")
     private boolean running;
+
+    @GuardedBy("mutex")
     private boolean dropped;
 
     MergeQueue(MergeContext context, LockName name) {
@@ -42,15 +49,6 @@ final class MergeQueue {
 
     LockName name() {
         return name;
-    }
-
-    private <T extends @Nullable Object> T locked(Supplier<T> action) {
-        mutex.lock();
-        try {
-            return action.get();
-        } finally {
-            mutex.unlock();
-        }
     }
 
     /** Adds and numbers an operation. Returns null if this queue has been dropped. */
@@ -78,38 +76,60 @@ final class MergeQueue {
 
     /** Returns whether the caller must start the claim loop, which runs until {@link #takeForClaim} returns nothing. */
     boolean begin() {
-        return locked(() -> {
+        mutex.lock();
+        try {
             boolean begins = !running && !dropped;
             running |= begins;
             return begins;
-        });
+        } finally {
+            mutex.unlock();
+        }
     }
 
     /** Stops accepting operations if the queue is unused, and returns whether it has stopped. */
     boolean drop() {
-        return locked(() -> {
+        mutex.lock();
+        try {
             dropped |= !running && open.isEmpty();
             return dropped;
-        });
+        } finally {
+            mutex.unlock();
+        }
     }
 
     boolean isEmpty() {
-        return locked(open::isEmpty);
+        mutex.lock();
+        try {
+            return open.isEmpty();
+        } finally {
+            mutex.unlock();
+        }
     }
 
     List<Submission> pending() {
-        return locked(() -> List.copyOf(open.values()));
+        mutex.lock();
+        try {
+            return List.copyOf(open.values());
+        } finally {
+            mutex.unlock();
+        }
     }
 
     /** Returns the least number that a caller still waits for, or that a later operation can get. */
     long leastOpen() {
-        return locked(() -> open.isEmpty() ? context.numbers().get() + 1 : open.firstKey());
+        mutex.lock();
+        try {
+            return open.isEmpty() ? context.numbers().get() + 1 : open.firstKey();
+        } finally {
+            mutex.unlock();
+        }
     }
 
     /** Removes as many operations as fit into a claim and its result, but at least one if there is any. */
     List<Submission> takeForClaim(int maxBytes) {
         linger.await();
-        return locked(() -> {
+        mutex.lock();
+        try {
             List<Submission> taken = new ArrayList<>();
             long there = 200;
             long back = 0;
@@ -126,7 +146,9 @@ final class MergeQueue {
             }
             running = !taken.isEmpty();
             return taken;
-        });
+        } finally {
+            mutex.unlock();
+        }
     }
 
     /** Removes the operations that have arrived since the claim was sent. */
@@ -136,20 +158,31 @@ final class MergeQueue {
     }
 
     private List<Submission> takeAll() {
-        return locked(() -> {
+        mutex.lock();
+        try {
             List<Submission> taken = List.copyOf(gathered);
             gathered.clear();
             return taken;
-        });
+        } finally {
+            mutex.unlock();
+        }
     }
 
     /** Marks operations as part of a claim, and returns those whose callers still wait. */
     List<Submission> markSent(List<Submission> operations) {
-        return locked(() -> {
-            List<Submission> awaited = operations.stream().filter(this::isOpen).toList();
-            awaited.forEach(one -> one.sent = true);
+        mutex.lock();
+        try {
+            List<Submission> awaited = new ArrayList<>();
+            for (Submission one : operations) {
+                if (isOpen(one)) {
+                    one.sent = true;
+                    awaited.add(one);
+                }
+            }
             return awaited;
-        });
+        } finally {
+            mutex.unlock();
+        }
     }
 
     String encode(List<Submission> operations) {
@@ -176,16 +209,25 @@ final class MergeQueue {
 
     /** Records that the worker is about to get an operation. Returns false if its caller has left. */
     boolean markStarted(Submission one) {
-        return locked(() -> {
+        mutex.lock();
+        try {
             one.maybeApplied |= isOpen(one);
             return isOpen(one);
-        });
+        } finally {
+            mutex.unlock();
+        }
     }
 
     boolean mayBeApplied(Submission one) {
-        return locked(() -> one.sent || one.maybeApplied);
+        mutex.lock();
+        try {
+            return one.sent || one.maybeApplied;
+        } finally {
+            mutex.unlock();
+        }
     }
 
+    @GuardedBy("mutex")
     private boolean isOpen(Submission one) {
         return open.containsKey(one.id().number());
     }

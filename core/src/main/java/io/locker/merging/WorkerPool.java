@@ -1,5 +1,6 @@
 package io.locker.merging;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.internal.failure.LogThrottle;
 import io.locker.spi.TimeSource;
 import java.util.EnumMap;
@@ -20,9 +21,15 @@ final class WorkerPool {
     private final WorkClaimSender claims;
     private final int limit;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final Map<Priority, Set<Job>> waiting = new EnumMap<>(Priority.class);
+
     private final LogThrottle warnings = new LogThrottle();
+
+    @GuardedBy("mutex")
     private int running;
+
     private volatile long lastStartedAt;
 
     /** The order in which jobs get permits. */
@@ -131,6 +138,7 @@ final class WorkerPool {
         }
     }
 
+    @GuardedBy("mutex")
     private boolean admits(Priority priority) {
         return priority == Priority.AWAITED || running < (priority == Priority.NESTED ? 2L * limit : limit);
     }

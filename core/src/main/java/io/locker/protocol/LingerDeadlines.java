@@ -1,5 +1,6 @@
 package io.locker.protocol;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.statemachine.ClaimId;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +16,11 @@ public final class LingerDeadlines {
     private static final int FEW = 16;
 
     private final ReentrantLock guard = new ReentrantLock();
+
+    @GuardedBy("guard")
     private final Map<ClaimId, Long> deadlines = new HashMap<>();
+
+    @GuardedBy("guard")
     private int pruneAt = FEW;
 
     /** Creates an empty set of deadlines. */

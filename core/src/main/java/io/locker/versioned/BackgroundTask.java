@@ -1,5 +1,6 @@
 package io.locker.versioned;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.lang.System.Logger.Level;
@@ -11,10 +12,20 @@ final class BackgroundTask {
     private final TimeSource time;
     private final Runnable work;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private TimeSource.@Nullable Timer timer;
+
+    @GuardedBy("mutex")
     private boolean running;
+
+    @GuardedBy("mutex")
     private boolean requested;
+
+    @GuardedBy("mutex")
     private long requestedAt;
+
+    @GuardedBy("mutex")
     private boolean closed;
 
     BackgroundTask(TimeSource time, Runnable work) {
@@ -36,6 +47,7 @@ final class BackgroundTask {
         }
     }
 
+    @GuardedBy("mutex")
     private void startTimer() {
         if (requested && !running && !closed) {
             timer = time.at(requestedAt, () -> DaemonThreads.start("locker-cleanup", this::run));

@@ -1,11 +1,11 @@
 package io.locker.versioned;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 
 /** The {@link Contention} of each lock that this client has written recently. This class is thread-safe. */
 final class Contentions {
@@ -16,6 +16,7 @@ final class Contentions {
     private final ReentrantLock mutex = new ReentrantLock();
 
     /** The least recently written lock is first. */
+    @GuardedBy("mutex")
     private final Map<String, Contention> byKey = new LinkedHashMap<>();
 
     Contentions(StoreClient client, StoreTime time) {
@@ -24,7 +25,8 @@ final class Contentions {
     }
 
     Contention forWriting(String key) {
-        return locked(() -> {
+        mutex.lock();
+        try {
             Contention known = byKey.remove(key);
             Contention contention = known != null ? known : new Contention(client, new Knock(client, time, key));
             byKey.put(key, contention);
@@ -32,21 +34,28 @@ final class Contentions {
                 byKey.remove(byKey.keySet().iterator().next());
             }
             return contention;
-        });
+        } finally {
+            mutex.unlock();
+        }
     }
 
     Optional<Contention> find(String key) {
-        return locked(() -> Optional.ofNullable(byKey.get(key)));
+        mutex.lock();
+        try {
+            return Optional.ofNullable(byKey.get(key));
+        } finally {
+            mutex.unlock();
+        }
     }
 
     void stopKnocking(Deadline deadline) {
-        locked(() -> List.copyOf(byKey.values())).forEach(contention -> contention.stopKnocking(deadline));
+        all().forEach(contention -> contention.stopKnocking(deadline));
     }
 
-    private <T> T locked(Supplier<T> step) {
+    private List<Contention> all() {
         mutex.lock();
         try {
-            return step.get();
+            return List.copyOf(byKey.values());
         } finally {
             mutex.unlock();
         }

@@ -1,5 +1,6 @@
 package io.locker.versioned;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockException;
 import io.locker.internal.concurrent.DaemonThreads;
 import java.util.LinkedHashMap;
@@ -35,6 +36,7 @@ final class FreeLocks {
     private final ReentrantLock mutex = new ReentrantLock();
 
     /** Oldest first. A key stays here during its deletion, so that a closing client does not miss it. */
+    @GuardedBy("mutex")
     private final Map<String, Pending> pending = new LinkedHashMap<>();
 
     FreeLocks(StoreClient client, RevisionFloor floor, VersionCache cache) {

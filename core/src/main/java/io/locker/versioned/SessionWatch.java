@@ -1,5 +1,6 @@
 package io.locker.versioned;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Liveness;
 import io.locker.spi.VersionedStore.Item;
 import java.util.Collection;
@@ -42,9 +43,12 @@ final class SessionWatch {
     private final StoreClient client;
     private final StoreTime time;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final Map<String, Watched> watched = new LinkedHashMap<>();
 
     /** The keys of the dead sessions, and whether this client saw each expire. The others may have been closed. */
+    @GuardedBy("mutex")
     private final Map<String, Boolean> dead = new LinkedHashMap<>();
 
     SessionWatch(StoreClient client, StoreTime time) {

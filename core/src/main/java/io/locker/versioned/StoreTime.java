@@ -1,5 +1,6 @@
 package io.locker.versioned;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.spi.ServerClock;
 import io.locker.spi.ServerClock.Reading;
@@ -32,10 +33,16 @@ final class StoreTime {
     private final ReentrantLock mutex = new ReentrantLock();
 
     /** The last reading, and the reading that gives the greatest lower bound since the clock last jumped. */
+    @GuardedBy("mutex")
     private @Nullable Reading last;
 
+    @GuardedBy("mutex")
     private @Nullable Reading best;
+
+    @GuardedBy("mutex")
     private boolean hasJumped;
+
+    @GuardedBy("mutex")
     private long jumpedAt;
 
     StoreTime(VersionedStore store, TimeSource time) {

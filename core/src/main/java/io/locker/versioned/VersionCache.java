@@ -1,5 +1,6 @@
 package io.locker.versioned;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,7 +18,11 @@ final class VersionCache {
     private static final int ENTRY_OVERHEAD = 400;
 
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final Map<String, KnownLock> entries = new LinkedHashMap<>();
+
+    @GuardedBy("mutex")
     private long size;
 
     KnownLock get(String key) {

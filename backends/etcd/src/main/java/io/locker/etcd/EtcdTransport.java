@@ -1,5 +1,6 @@
 package io.locker.etcd;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -40,7 +41,11 @@ final class EtcdTransport implements AutoCloseable {
     private final Set<OpenWatch> watches = ConcurrentHashMap.newKeySet();
     private final Set<HostAddress> withoutGrpc = ConcurrentHashMap.newKeySet();
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Map<HostAddress, Current> connections = new HashMap<>();
+
+    @GuardedBy("lock")
     private boolean closed;
 
     /** One member, and the authentication token to send to it; the token is empty without a login. */

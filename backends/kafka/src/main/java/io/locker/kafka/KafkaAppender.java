@@ -1,5 +1,6 @@
 package io.locker.kafka;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
 import io.locker.internal.concurrent.DaemonThreads;
@@ -27,8 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class KafkaAppender implements AutoCloseable {
     private final KafkaClientFactory clients;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private @Nullable KafkaProducer<byte[], byte[]> producer;
+
+    @GuardedBy("mutex")
     private boolean closed;
+
     private volatile long createdAt;
     private final Map<Thread, RunningAppend> running = new ConcurrentHashMap<>();
 

@@ -1,5 +1,6 @@
 package io.locker.kafka;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.credentials.LoginBackoff;
@@ -55,8 +56,13 @@ final class KafkaClientFactory implements AutoCloseable {
     private final LoginBackoff logins;
 
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private @Nullable Admin admin;
+
+    @GuardedBy("mutex")
     private boolean closed;
+
     private volatile boolean adminFailed;
     private volatile String knownBrokers;
 

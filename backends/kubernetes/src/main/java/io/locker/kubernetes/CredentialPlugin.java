@@ -1,5 +1,6 @@
 package io.locker.kubernetes;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.kubernetes.LoginSource.Identity;
 import io.locker.kubernetes.PluginRun.Command;
@@ -28,13 +29,29 @@ final class CredentialPlugin implements AutoCloseable {
 
     private final TimeSource time;
     private final long patience;
+
+    @GuardedBy("this")
     private @Nullable PluginRun run;
+
+    @GuardedBy("this")
     private @Nullable Command command;
+
+    @GuardedBy("this")
     private @Nullable Credential credential;
+
+    @GuardedBy("this")
     private long startedAt;
+
+    @GuardedBy("this")
     private boolean isRefused;
+
+    @GuardedBy("this")
     private boolean isClosed;
+
+    @GuardedBy("this")
     private Instant serverTime = Instant.EPOCH;
+
+    @GuardedBy("this")
     private long serverTimeAt;
 
     CredentialPlugin(OpenRequest request) {
@@ -105,6 +122,7 @@ final class CredentialPlugin implements AutoCloseable {
         return Optional.ofNullable(run).filter(last -> !last.result().isDone()).map(PluginRun::unfinished);
     }
 
+    @GuardedBy("this")
     private PluginRun start(Command wanted) {
         if (isClosed) {
             throw new BackendUnavailableException("The client is closed.", null);
@@ -132,10 +150,12 @@ final class CredentialPlugin implements AutoCloseable {
         return known != null && !expiresBy(known, time.nanos());
     }
 
+    @GuardedBy("this")
     private boolean expiresBy(Credential known, long nanos) {
         return known.expiry().isBefore(serverTime.plusNanos(nanos - serverTimeAt));
     }
 
+    @GuardedBy("this")
     private boolean hasPaused() {
         return time.nanos() - startedAt >= PAUSE;
     }

@@ -2,6 +2,7 @@ package io.locker.mongodb;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.mongodb.ReadConcern;
 import com.mongodb.client.MongoCursor;
 import com.mongodb.client.MongoDatabase;
@@ -46,9 +47,13 @@ final class MongoChangeFeed implements ChangeFeed, AutoCloseable {
     private final AtomicBoolean warned = new AtomicBoolean();
 
     /** Completes when the stream for the current subscribers must end. */
+    @GuardedBy("this")
     private CompletableFuture<Void> obsolete = new CompletableFuture<>();
 
+    @GuardedBy("this")
     private boolean needsReader;
+
+    @GuardedBy("this")
     private int readers;
 
     MongoChangeFeed(MongoConnection connection, Duration timeout, TimeSource time) {

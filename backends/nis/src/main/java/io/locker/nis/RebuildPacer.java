@@ -1,5 +1,6 @@
 package io.locker.nis;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,6 +17,7 @@ final class RebuildPacer {
     private static final long LONGEST_FIRST_WAIT = TimeUnit.SECONDS.toNanos(3);
 
     /** An estimate, which starts with a guess. */
+    @GuardedBy("this")
     private long buildTime = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** Returns the schedule of a writer that starts to wait now. */

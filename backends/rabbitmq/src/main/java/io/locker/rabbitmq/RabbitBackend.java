@@ -1,5 +1,6 @@
 package io.locker.rabbitmq;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.rabbitmq.client.ShutdownSignalException;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.LockException;
@@ -42,9 +43,17 @@ final class RabbitBackend implements LogBackend {
     private volatile @Nullable RabbitLogConnection link;
     private volatile boolean searching;
     private volatile boolean closed;
+
+    @GuardedBy("connecting")
     private long lastMade;
+
+    @GuardedBy("connecting")
     private int failures;
+
+    @GuardedBy("connecting")
     private long notBefore;
+
+    @GuardedBy("connecting")
     private @Nullable LockException lastFailure;
 
     private RabbitBackend(RabbitAddress location, Duration requestTimeout, TimeSource time, boolean mayCreate) {
@@ -88,6 +97,7 @@ final class RabbitBackend implements LogBackend {
         }
     }
 
+    @GuardedBy("connecting")
     private RabbitLogConnection connected(long deadline) {
         if (closed) {
             throw new BackendUnavailableException("The RabbitMQ client is closed.", null);

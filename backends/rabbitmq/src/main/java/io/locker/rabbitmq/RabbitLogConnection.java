@@ -1,5 +1,6 @@
 package io.locker.rabbitmq;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.Connection;
 import com.rabbitmq.client.MessageProperties;
@@ -56,8 +57,13 @@ final class RabbitLogConnection {
     private final AtomicReference<@Nullable LockException> dead = new AtomicReference<>();
     private final ReentrantLock sending = new ReentrantLock();
     private final ReentrantLock tailMutex = new ReentrantLock();
+
+    @GuardedBy("tailMutex")
     private final Set<RabbitSubscription> live = new HashSet<>();
+
+    @GuardedBy("tailMutex")
     private @Nullable RabbitStreamReader tail;
+
     private volatile @Nullable String blocked;
     private volatile long logCreatedAt;
     private volatile long awaitsConfirmSince;

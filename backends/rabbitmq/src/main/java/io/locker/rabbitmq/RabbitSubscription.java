@@ -1,5 +1,6 @@
 package io.locker.rabbitmq;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.BackendBugException;
@@ -25,7 +26,10 @@ final class RabbitSubscription implements Subscription {
     private final RabbitStreamReader reading;
     private volatile boolean live;
     private volatile boolean stopped;
+
+    @GuardedBy("calling")
     private boolean over;
+
     private long next;
 
     private RabbitSubscription(RabbitLogConnection link, long from, long begin, Follower follower) throws IOException {

@@ -1,5 +1,6 @@
 package io.locker.remote;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.stub.ClientCallStreamObserver;
@@ -42,19 +43,35 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
     private final ManagedChannel channel;
     private final CompletableFuture<Proto.Welcome> welcome = new CompletableFuture<>();
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final OutgoingCallQueue outgoing = new OutgoingCallQueue();
+
     private final ReentrantLock listenerMutex = new ReentrantLock();
     private volatile @Nullable ServiceListener listener;
     private volatile boolean closed;
     private volatile @Nullable BackendUnavailableException over;
     private volatile long heardAt;
     private @Nullable ClientCallStreamObserver<Proto.Calls> stream;
+
+    @GuardedBy("mutex")
     private boolean flushScheduled;
+
+    @GuardedBy("mutex")
     private boolean ended;
+
+    @GuardedBy("listenerMutex")
     private boolean toldEnd;
+
+    @GuardedBy("mutex")
     private TimeSource.@Nullable Timer timer;
+
+    @GuardedBy("mutex")
     private long checkedAt;
+
+    @GuardedBy("mutex")
     private long askedAt;
+
     private volatile int maxFrame = Integer.MAX_VALUE;
 
     /**
@@ -168,6 +185,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         }
     }
 
+    @GuardedBy("mutex")
     private void flushGuarded() {
         ClientCallStreamObserver<Proto.Calls> open = stream;
         while (!ended && open != null && open.isReady()) {
@@ -305,6 +323,7 @@ final class RemoteConnection implements ServiceConnection, ClientResponseObserve
         }
     }
 
+    @GuardedBy("mutex")
     private void scheduleCheck() {
         if (!ended) {
             timer = context.time()

@@ -1,5 +1,6 @@
 package io.locker.zookeeper;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.credentials.Credentials;
@@ -52,6 +53,8 @@ final class ZooKeeperConnection implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private volatile Runnable onConnected = () -> {};
     private volatile @Nullable Handle handle;
+
+    @GuardedBy("lock")
     private boolean closed;
 
     /** A result code, and what each operation of a multi returned. */

@@ -35,6 +35,14 @@ class CompileGatesTest {
         FORMATTER("    int  twoSpaces;\n", "format violations"),
         LINT("    java.util.List raw() {\n        return java.util.List.of();\n    }\n", "found raw type"),
         ERROR_PRONE("    boolean same(int[] a, int[] b) {\n        return a.equals(b);\n    }\n", "[ArrayEquals]"),
+        GUARDED_STATE("""
+                @com.google.errorprone.annotations.concurrent.GuardedBy("this")
+                int count;
+
+                int unguarded() {
+                    return count;
+                }
+            """, "[GuardedBy]"),
         NULLNESS("    String absent() {\n        return null;\n    }\n", "[NullAway]"),
         DOCLINT("    public void undocumented() {}\n", "no comment"),
         DOCLINT_SYNTAX("    /** {@link Nowhere} */\n    void unresolved() {}\n", "reference not found");

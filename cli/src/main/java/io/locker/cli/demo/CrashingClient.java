@@ -1,5 +1,6 @@
 package io.locker.cli.demo;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.AcquireOptions;
@@ -15,7 +16,11 @@ final class CrashingClient {
 
     private final Path directory;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private @Nullable Process process;
+
+    @GuardedBy("mutex")
     private boolean stopped;
 
     CrashingClient(Path directory) {

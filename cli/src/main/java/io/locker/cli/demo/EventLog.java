@@ -1,5 +1,6 @@
 package io.locker.cli.demo;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.cli.demo.DemoEvent.Facts;
 import io.locker.cli.demo.DemoEvent.Kind;
 import java.time.Duration;
@@ -12,8 +13,14 @@ import java.util.List;
  */
 final class EventLog {
     private final DemoEventDisplay audience;
+
+    @GuardedBy("this")
     private final List<DemoEvent> ofAct = new ArrayList<>();
+
+    @GuardedBy("this")
     private Act act = Act.NO_LOCK;
+
+    @GuardedBy("this")
     private long beganNanos;
 
     EventLog(DemoEventDisplay audience) {
@@ -46,6 +53,7 @@ final class EventLog {
         }
     }
 
+    @GuardedBy("this")
     private long now() {
         return Duration.ofNanos(System.nanoTime() - beganNanos).toMillis();
     }

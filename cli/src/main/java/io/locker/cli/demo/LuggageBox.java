@@ -1,5 +1,6 @@
 package io.locker.cli.demo;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.FencingToken;
 import io.locker.cli.demo.DemoEvent.Facts;
 import io.locker.cli.demo.DemoEvent.Kind;
@@ -28,10 +29,20 @@ final class LuggageBox {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final EventLog log;
+
+    @GuardedBy("this")
     private TokenStore tokens = new MemoryTokens();
+
+    @GuardedBy("this")
     private boolean guarded;
+
+    @GuardedBy("this")
     private List<String> bags = List.of();
+
+    @GuardedBy("this")
     private final Set<String> everPut = new HashSet<>();
+
+    @GuardedBy("this")
     private final Set<String> damaged = new HashSet<>();
 
     LuggageBox(EventLog log) {
@@ -70,12 +81,17 @@ final class LuggageBox {
         }
     }
 
+    @GuardedBy("this")
     private String take(String who, String token, String content) {
         List<String> written = Arrays.asList(content.split(",", -1));
-        int put = (int) written.stream().filter(everPut::add).count();
-        int crushed = (int) bags.stream()
-                .filter(bag -> !written.contains(bag) && damaged.add(bag))
-                .count();
+        int put = 0;
+        for (String bag : written) {
+            put += everPut.add(bag) ? 1 : 0;
+        }
+        int crushed = 0;
+        for (String bag : bags) {
+            crushed += !written.contains(bag) && damaged.add(bag) ? 1 : 0;
+        }
         bags = written;
         log.add(who, Kind.PUT, new Facts(token.equals(NO_TOKEN) ? "" : token, "", put, crushed));
         return TAKEN;

@@ -1,5 +1,6 @@
 package io.locker.cli.run;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.cli.run.RunEvent.Signalled;
 import io.locker.internal.concurrent.DaemonThreads;
 import java.io.IOException;
@@ -34,8 +35,13 @@ final class GroupSignalDetector implements AutoCloseable {
 
     private final ReentrantLock guard = new ReentrantLock();
     private final Condition died = guard.newCondition();
+
+    @GuardedBy("guard")
     private @Nullable Process process;
+
+    @GuardedBy("guard")
     private @Nullable Long diedAt;
+
     private volatile boolean closed;
 
     private GroupSignalDetector() {}
@@ -134,6 +140,7 @@ final class GroupSignalDetector implements AutoCloseable {
      * On a busy machine, a process may have a signal and no processor to die on. Its handle asks the system whether it
      * is gone; the {@link Process} learns that later.
      */
+    @GuardedBy("guard")
     private boolean isDying() {
         Process present = process;
         return present != null

@@ -1,5 +1,6 @@
 package io.locker.internal.provider;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spi.BackendProvider;
 import java.io.File;
 import java.lang.module.Configuration;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * because the core is an automatic module and cannot declare that it uses {@link BackendProvider}.
  */
 final class UnresolvedBackends {
+    @GuardedBy("UnresolvedBackends.class")
     private static @Nullable ModuleLayer layer;
 
     private UnresolvedBackends() {}

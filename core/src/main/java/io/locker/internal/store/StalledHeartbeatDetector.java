@@ -1,5 +1,6 @@
 package io.locker.internal.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Liveness;
 import io.locker.spi.TimeSource;
 import java.util.LinkedHashMap;
@@ -16,6 +17,8 @@ public final class StalledHeartbeatDetector {
     private static final int REMEMBERED = 10_000;
 
     private final TimeSource time;
+
+    @GuardedBy("this")
     private final Map<String, ObservedHeartbeat> observed = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 

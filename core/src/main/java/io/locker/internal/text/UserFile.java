@@ -1,5 +1,6 @@
 package io.locker.internal.text;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -54,6 +55,8 @@ public final class UserFile {
     /** A pipe yields its data once, but Locker reads its files again to notice changes. */
     private static final class Pipe {
         private final ReentrantLock reading = new ReentrantLock();
+
+        @GuardedBy("reading")
         private byte[] last = new byte[0];
 
         byte[] read(Path file) throws IOException {

@@ -1,5 +1,6 @@
 package io.locker.quarkus;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.Locker;
 import io.locker.api.LockMode;
 import io.locker.api.LockName;
@@ -25,6 +26,8 @@ final class JobMethod {
     private final LockedMethod locked;
     private final LockName name;
     private final boolean hasCron;
+
+    @GuardedBy("this")
     private @Nullable RunCondition interval;
 
     /** What a call of the scheduler says about the job. */

@@ -1,5 +1,6 @@
 package io.locker.quarkus;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.Locker;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
@@ -30,7 +31,10 @@ final class LockerHealthCheck implements HealthCheck {
 
     private final Provider<Locker> locker;
     private final Settings settings;
+
+    @GuardedBy("this")
     private CompletableFuture<?> probe = CompletableFuture.completedFuture(null);
+
     private volatile String lastOutcome = "unknown";
 
     LockerHealthCheck(Provider<Locker> locker, Settings settings) {

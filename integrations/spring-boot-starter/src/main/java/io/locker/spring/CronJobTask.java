@@ -1,5 +1,6 @@
 package io.locker.spring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.jobs.RunCondition;
 import io.locker.jobs.TickCondition;
 import java.time.Clock;
@@ -31,8 +32,13 @@ final class CronJobTask extends JobTask {
 
     private final TaskScheduler scheduler;
     private final Trigger trigger;
+
+    @GuardedBy("this")
     private final NavigableSet<Instant> pending = new TreeSet<>();
+
+    @GuardedBy("this")
     private int overtaken;
+
     private volatile @Nullable ScheduledFuture<?> schedule;
     private volatile Clock clock = Clock.system(ZoneId.systemDefault());
 

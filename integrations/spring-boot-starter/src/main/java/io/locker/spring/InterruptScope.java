@@ -1,9 +1,15 @@
 package io.locker.spring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+
 /** Lets other threads interrupt the thread that created the scope, but only until that thread closes it. */
 final class InterruptScope implements AutoCloseable {
     private final Thread thread = Thread.currentThread();
+
+    @GuardedBy("this")
     private boolean closed;
+
+    @GuardedBy("this")
     private boolean interrupted;
 
     synchronized void interrupt() {

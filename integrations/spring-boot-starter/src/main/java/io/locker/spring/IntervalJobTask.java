@@ -1,5 +1,6 @@
 package io.locker.spring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.jobs.IntervalCondition;
 import io.locker.jobs.RunCondition;
 import java.time.Clock;
@@ -78,6 +79,7 @@ final class IntervalJobTask extends JobTask {
 
     /** Stands for whichever schedule is current. Like the future of any periodic task, it ends by cancellation. */
     private static final class MovableFuture extends CompletableFuture<Object> implements ScheduledFuture<Object> {
+        @GuardedBy("this")
         private @Nullable ScheduledFuture<?> current;
 
         synchronized void moveTo(Supplier<ScheduledFuture<?>> schedule) {

@@ -1,5 +1,6 @@
 package io.locker.spring;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
 import java.util.ArrayList;
@@ -16,7 +17,11 @@ final class ReentrantHold {
     private final Hold hold;
     private final int permits;
     private final Consumer<ReentrantHold> whenThreadLeaves;
+
+    @GuardedBy("this")
     private int entries = 1;
+
+    @GuardedBy("this")
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
 
     ReentrantHold(Hold hold, int permits, Consumer<ReentrantHold> whenThreadLeaves) {

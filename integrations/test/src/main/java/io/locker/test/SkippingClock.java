@@ -1,5 +1,6 @@
 package io.locker.test;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ final class SkippingClock implements TimeSource {
     private final class Task implements Timer {
         private final long dueAt;
         private final Runnable body;
+
+        @GuardedBy("this")
         private Timer armed = () -> {};
 
         Task(long dueAt, Runnable body) {

@@ -1,5 +1,6 @@
 package io.locker.server.command;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.nio.channels.ClosedChannelException;
@@ -41,6 +42,8 @@ final class LibraryLogFilter implements Filter {
             "failure, try to send a probe request"));
 
     private final LongSupplier nanos;
+
+    @GuardedBy("this")
     private final Map<String, Repeats> repeats = new HashMap<>();
 
     private record Repeats(long shownAt, long suppressed) {}

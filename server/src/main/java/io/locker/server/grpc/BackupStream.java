@@ -1,5 +1,6 @@
 package io.locker.server.grpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -15,9 +16,16 @@ import java.util.concurrent.locks.ReentrantLock;
 final class BackupStream {
     private final ServerCallStreamObserver<Proto.BackUpPart> client;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private Iterator<byte[]> remaining = List.<byte[]>of().iterator();
+
     private final CompletableFuture<Void> sent = new CompletableFuture<>();
+
+    @GuardedBy("mutex")
     private boolean begun;
+
+    @GuardedBy("mutex")
     private boolean over;
 
     /** Must be called on the thread that starts the gRPC call. */
@@ -56,6 +64,7 @@ final class BackupStream {
         }
     }
 
+    @GuardedBy("mutex")
     private void sendGuarded() {
         while (begun && !over && client.isReady()) {
             if (!remaining.hasNext()) {

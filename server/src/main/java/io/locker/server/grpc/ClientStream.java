@@ -1,5 +1,6 @@
 package io.locker.server.grpc;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -38,12 +39,26 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
     private final GrpcEndpoint endpoint;
     private final EndpointLimits limits;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private final SendBuffer unsent = new SendBuffer();
+
+    @GuardedBy("mutex")
     private @Nullable ClientConnection clientConnection;
+
+    @GuardedBy("mutex")
     private boolean open;
+
+    @GuardedBy("mutex")
     private boolean ended;
+
+    @GuardedBy("mutex")
     private boolean gone;
+
+    @GuardedBy("mutex")
     private int unanswered;
+
+    @GuardedBy("mutex")
     private boolean withheld;
 
     ClientStream(ServerCallStreamObserver<Proto.Words> client, GrpcEndpoint endpoint) {
@@ -204,6 +219,7 @@ final class ClientStream implements MessageSink, StreamObserver<Proto.Calls> {
         }
     }
 
+    @GuardedBy("mutex")
     private void sendGuarded() {
         while (open && !ended && client.isReady()) {
             Proto.Words next = unsent.next();

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequestProcessor;
 import com.alipay.sofa.jraft.rpc.RpcResponseClosureAdapter;
 import com.alipay.sofa.jraft.rpc.impl.AbstractClientService;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.Message;
 import io.locker.server.log.LogException;
 import io.locker.server.tls.ReloadingTls;
@@ -34,6 +35,7 @@ final class PeerStatusClient implements AutoCloseable {
     private final PeerNodeOptions options;
     private final AbstractClientService client = new AbstractClientService() {};
 
+    @GuardedBy("this")
     private boolean closed;
 
     PeerStatusClient(Optional<ReloadingTls> tls) {

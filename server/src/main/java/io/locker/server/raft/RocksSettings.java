@@ -2,6 +2,7 @@ package io.locker.server.raft;
 
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.locks.ReentrantLock;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.DBOptions;
@@ -16,6 +17,7 @@ final class RocksSettings {
 
     private static final ReentrantLock MUTEX = new ReentrantLock();
 
+    @GuardedBy("MUTEX")
     private static boolean applied;
 
     private RocksSettings() {}

@@ -1,5 +1,6 @@
 package io.locker.ui.model;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.Locker;
 import io.locker.api.FencingToken;
 import io.locker.api.LockName;
@@ -15,7 +16,10 @@ public final class ClientSource implements LockSource {
     private final String address;
     private final Supplier<Locker> opener;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private @Nullable Locker client;
+
     private volatile boolean hasQueues = true;
 
     /** Creates a source. No I/O. The opener returns a new client on each call, and this source closes it. */

@@ -1,5 +1,6 @@
 package io.locker.ui.model;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
@@ -20,7 +21,11 @@ public final class ClusterMonitor {
 
     private final Supplier<List<Node>> source;
     private final TimeSource time;
+
+    @GuardedBy("this")
     private @Nullable Nodes latest;
+
+    @GuardedBy("this")
     private boolean reading;
 
     /** A node. Its health and its numbers are null if they are unknown; the detail explains a fault. */

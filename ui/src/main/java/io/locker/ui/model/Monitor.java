@@ -1,5 +1,6 @@
 package io.locker.ui.model;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.FencingToken;
 import io.locker.api.LockException;
 import io.locker.api.LockName;
@@ -43,11 +44,19 @@ public final class Monitor implements AutoCloseable {
     private final WaiterHistory waiters;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    // Guarded by this.
+    @GuardedBy("this")
     private final Map<LockName, Long> watchedAt = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private long lookedAt;
+
+    @GuardedBy("this")
     private boolean keepsObserving;
+
+    @GuardedBy("this")
     private @Nullable LockReader reader;
+
+    @GuardedBy("this")
     private Overview overview = new Overview(Snapshot.empty(), null);
 
     /** Creates a monitor that reads once a second. No I/O. */
@@ -175,6 +184,7 @@ public final class Monitor implements AutoCloseable {
         timeline.add(Event.Kind.BROKEN, new Event.Subject(name, client, token), reason);
     }
 
+    @GuardedBy("this")
     private void start() {
         LockReader started = new LockReader(source, timeline, time, capacity);
         reader = started;

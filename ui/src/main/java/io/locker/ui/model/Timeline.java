@@ -1,5 +1,6 @@
 package io.locker.ui.model;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.FencingToken;
 import io.locker.jobs.JobHistory;
 import io.locker.jobs.JobRun;
@@ -24,7 +25,11 @@ final class Timeline {
     static final int CAPACITY = 1_000;
 
     private final TimeSource time;
+
+    @GuardedBy("this")
     private final Deque<Event> events = new ArrayDeque<>();
+
+    @GuardedBy("this")
     private long lastId;
 
     Timeline(TimeSource time) {

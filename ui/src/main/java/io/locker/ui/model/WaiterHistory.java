@@ -1,5 +1,6 @@
 package io.locker.ui.model;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,8 @@ public final class WaiterHistory {
     static final int CAPACITY = 360;
 
     private final long origin;
+
+    @GuardedBy("this")
     private final NavigableMap<Long, Integer> peaks = new TreeMap<>();
 
     WaiterHistory(long origin) {

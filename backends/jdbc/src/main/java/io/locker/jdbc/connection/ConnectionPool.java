@@ -1,5 +1,6 @@
 package io.locker.jdbc.connection;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.jdbc.connection.ConnectionOpener.Opened;
@@ -53,6 +54,7 @@ public final class ConnectionPool implements ConnectionSource {
     private final ReentrantLock mutex = new ReentrantLock();
 
     /** The most recently used connection comes first, so that surplus ones expire. */
+    @GuardedBy("mutex")
     private final Deque<IdleConnection> idle = new ArrayDeque<>();
 
     private volatile boolean closed;

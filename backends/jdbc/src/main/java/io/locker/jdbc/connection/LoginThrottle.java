@@ -1,5 +1,6 @@
 package io.locker.jdbc.connection;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.internal.concurrent.Uninterruptibly;
 import io.locker.internal.failure.Backoff;
 import java.sql.SQLException;
@@ -23,8 +24,14 @@ final class LoginThrottle {
     private final ReentrantLock mutex = new ReentrantLock();
     private final Condition attemptEnded = mutex.newCondition();
     private volatile @Nullable SQLException failure;
+
+    @GuardedBy("mutex")
     private int failures;
+
+    @GuardedBy("mutex")
     private long failedAttemptStart;
+
+    @GuardedBy("mutex")
     private long nextAttempt;
 
     /** Runs the call when it is this caller's turn. An interrupt does not end the wait. */

@@ -1,5 +1,6 @@
 package io.locker.jdbc.file;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -31,6 +32,7 @@ final class SessionFileLocks {
      */
 
     /** Every file by its identity, so that two paths to one file do not open it twice. */
+    @GuardedBy("OPENING")
     private static final Map<Object, SessionFileLocks> BY_FILE = new HashMap<>();
 
     private static final ReentrantLock OPENING = new ReentrantLock();

@@ -1,5 +1,6 @@
 package io.locker.jdbc.file;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ final class SqliteLibraryLoader {
 
     private static final ReentrantLock LOADING = new ReentrantLock();
 
+    @GuardedBy("LOADING")
     private static boolean loaded;
 
     private SqliteLibraryLoader() {}

@@ -1,5 +1,6 @@
 package io.locker.jdbc.file;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.jdbc.file.FileDatabase.Durability;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -37,7 +38,10 @@ final class SqliteTransactionRunner {
     private @Nullable Connection connection;
     private @Nullable SqliteStatementRunner sql;
     private boolean inTransaction;
+
+    @GuardedBy("turn")
     private boolean closed;
+
     private volatile boolean stale;
 
     SqliteTransactionRunner(Opener opener, FileErrors errors, Duration requestTimeout) {

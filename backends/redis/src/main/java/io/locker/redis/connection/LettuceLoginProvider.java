@@ -1,5 +1,6 @@
 package io.locker.redis.connection;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisCredentialsProvider;
 import io.locker.internal.concurrent.DaemonThreads;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 public final class LettuceLoginProvider implements LoginProvider {
     private final RedisCredentialsProvider provider;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private @Nullable CompletableFuture<Subscription> call;
 
     /** A call that has returned, although its credentials may come later. */

@@ -1,5 +1,6 @@
 package io.locker.redis.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.BackendUnavailableException;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.internal.failure.Backoff;
@@ -52,7 +53,10 @@ final class RedisWakeUps implements AutoCloseable {
     /** Guards the following fields, and keeps subscriptions in order. */
     private final ReentrantLock mutex = new ReentrantLock();
 
+    @GuardedBy("mutex")
     private @Nullable Thread thread;
+
+    @GuardedBy("mutex")
     private @Nullable RedisSubscription current;
 
     /** The subscription of one session. */

@@ -1,5 +1,6 @@
 package io.locker.redis.topology;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.redis.connection.BrokenConnectionException;
 import io.locker.redis.connection.BrokenConnectionException.DeliveryStatus;
 import io.locker.redis.connection.RedisConnection;
@@ -22,7 +23,11 @@ public final class RedisReplicaAck {
     private final TimeSource time;
     private final Confirmation confirmation;
     private final ReentrantLock mutex = new ReentrantLock();
+
+    @GuardedBy("mutex")
     private CompletableFuture<Long> underWay = CompletableFuture.completedFuture(0L);
+
+    @GuardedBy("mutex")
     private @Nullable CompletableFuture<Long> gathering;
 
     /**

@@ -1,5 +1,6 @@
 package io.locker.redis.transport;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.internal.concurrent.DaemonThreads;
 import io.locker.spi.TimeSource;
 import java.io.EOFException;
@@ -30,10 +31,13 @@ public final class TlsTransport implements Transport {
     private final ReentrantLock mutex = new ReentrantLock();
 
     // Between calls, the remaining bytes of each buffer are its content.
+    @GuardedBy("mutex")
     private ByteBuffer encrypted;
+
     private ByteBuffer received;
     private ByteBuffer decrypted;
 
+    @GuardedBy("mutex")
     private boolean speaksTls;
 
     /** Whether the engine cannot use the received bytes until more arrive, or until it has written its own. */
@@ -82,6 +86,7 @@ public final class TlsTransport implements Transport {
     }
 
     /** Fills the empty buffer of encrypted bytes, and returns whether the engine has made progress. */
+    @GuardedBy("mutex")
     private boolean encrypt(ByteBuffer source) throws SSLException {
         SSLEngineResult result = engine.wrap(source, encrypted.clear());
         encrypted.flip();
@@ -120,6 +125,7 @@ public final class TlsTransport implements Transport {
         return received.hasRemaining() && !stalled;
     }
 
+    @GuardedBy("mutex")
     private boolean receive() throws IOException {
         boolean arrived = network.read(received.compact());
         received.flip();
@@ -211,6 +217,7 @@ public final class TlsTransport implements Transport {
         network.close();
     }
 
+    @GuardedBy("mutex")
     private void sendClosingAlert() throws IOException {
         if (tasks == null && !encrypted.hasRemaining()) {
             engine.closeOutbound();

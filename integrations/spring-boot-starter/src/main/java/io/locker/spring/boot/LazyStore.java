@@ -1,5 +1,6 @@
 package io.locker.spring.boot;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.LockerOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.DurationText;
@@ -43,7 +44,11 @@ final class LazyStore {
     private final Capabilities capabilities;
     private final boolean hasGlobalRevisions;
     private final StoreSessions sessions = proxy(StoreSessions.class, call -> forward(store().sessions(), call));
+
+    @GuardedBy("this")
     private CompletableFuture<StoreBackend> attempt;
+
+    @GuardedBy("this")
     private boolean closed;
 
     private LazyStore(

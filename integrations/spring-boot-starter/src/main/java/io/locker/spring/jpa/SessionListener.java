@@ -1,5 +1,6 @@
 package io.locker.spring.jpa;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.OptimisticLockException;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.springframework.orm.jpa.EntityManagerFactoryInfo;
  * factory, so this one is added when a call first needs it, and ignores all other threads.
  */
 final class SessionListener {
+    @GuardedBy("SessionListener.class")
     private static final Set<EventListenerRegistry> REGISTRIES = Collections.newSetFromMap(new WeakHashMap<>());
 
     /** The innermost call of each thread. */

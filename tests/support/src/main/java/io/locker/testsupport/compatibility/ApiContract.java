@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.spi.BackendProvider;
 import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +79,26 @@ public abstract class ApiContract {
         assertThat(api.equals(listed))
                 .as("%s is out of order. %s", file, UPDATE)
                 .isTrue();
+    }
+
+    /** With {@code -Xlint}, javac warns if a class that it reads has this annotation, and the program lacks its jar. */
+    @Test
+    final void noTypeOfTheApiUsesGuardedBy() throws Exception {
+        for (Class<?> type : types()) {
+            if (!Modifier.isPublic(type.getModifiers())) {
+                continue;
+            }
+            for (Class<?> member : type.getNestMembers()) {
+                try (InputStream bytes =
+                        type.getResourceAsStream("/" + member.getName().replace('.', '/') + ".class")) {
+                    String classFile =
+                            new String(Objects.requireNonNull(bytes).readAllBytes(), StandardCharsets.ISO_8859_1);
+                    assertThat(classFile.contains("/GuardedBy;"))
+                            .as("%s uses @GuardedBy", member)
+                            .isFalse();
+                }
+            }
+        }
     }
 
     private List<String> addressSchemes() throws IOException, ReflectiveOperationException {
