@@ -110,6 +110,10 @@ final class ContractFixture {
                 "The test applies only to backends without this capability. capability=" + capability);
     }
 
+    boolean isVersionedStore() {
+        return subject instanceof VersionedLockSubject;
+    }
+
     /** Skips the test unless the backend is fast enough for hundreds of writes. */
     void requiresManyWrites() {
         assumeTrue(subject.supportsManyWrites(), "The test needs more writes than the backend can handle.");
@@ -185,7 +189,7 @@ final class ContractFixture {
         }
         clients.forEach(client -> client.locker().close());
         // A closing client of a versioned store leaves keys to others if its time runs out, or a write is in flight.
-        leavesSomethingToClear |= subject instanceof VersionedLockSubject;
+        leavesSomethingToClear |= isVersionedStore();
         List<Throwable> deaths = new ArrayList<>();
         for (Thread thread : threads) {
             thread.interrupt();
@@ -226,7 +230,7 @@ final class ContractFixture {
      */
     private int countLocks(Client janitor) {
         List<LockName> names = janitor.locker().names("", "", 2);
-        if (subject instanceof VersionedLockSubject) {
+        if (isVersionedStore()) {
             names.stream()
                     .filter(left -> !left.value().equals("janitor"))
                     .forEach(left -> janitor.lock(left.value()).inspect());

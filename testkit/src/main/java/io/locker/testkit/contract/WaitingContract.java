@@ -355,18 +355,19 @@ abstract class WaitingContract extends ContractPart {
         Await.until("the others take turns", () -> others.get() > 0);
 
         // Only turns for which it waited count against it. A longer run evens out a thread that was held up.
-        // A client that ignores other waiters makes 1,024 turns in a row, as does one whose wake-up is late.
+        // On a versioned store, turns also pass while a claim that has lost a race backs off.
+        int oneIn = fixture().isVersionedStore() ? 500 : 200;
         long begin = System.nanoTime();
         int turns = 0;
         int all = 0;
         do {
-            Await.inTime(begin, Await.SOON, "one turn in 500, with " + turns + " of " + all);
+            Await.inTime(begin, Await.SOON, "one turn in " + oneIn + ", with " + turns + " of " + all);
             int before = others.get();
             Hold hold = take(single);
             all += others.get() - before + 1;
             turns++;
             hold.release();
-        } while (turns < all / 500
+        } while (turns < all / oneIn
                 || System.nanoTime() - begin < Duration.ofSeconds(3).toNanos());
 
         end.set(true);
