@@ -79,7 +79,7 @@ final class LoginBackoffTest {
     }
 
     @Test
-    void aRepeatedRefusalKeepsItsTypeItsCauseAndWhetherTheLoginWasRefused() {
+    void aRepeatedRefusalKeepsItsTypeCauseAndMeaning() {
         Exception cause = new Exception("from the driver");
         for (LockException first : List.of(
                 NotPermittedException.refusedLogin("a", cause),
