@@ -37,7 +37,7 @@ final class LogOutbox {
     private final PendingRequests requests;
     private final Map<Long, AwaitedRequest> unsent = new LinkedHashMap<>();
     private final Map<LockName, List<LockOperation.BreakHolds>> breaks = new LinkedHashMap<>();
-    private final Map<Long, Long> reads = new LinkedHashMap<>();
+    private final TreeMap<Long, Long> reads = new TreeMap<>();
     private final TreeMap<Long, SentEntry> unseen = new TreeMap<>();
     private @Nullable SentEntry inFlight;
     private long numbers;
@@ -160,8 +160,9 @@ final class LogOutbox {
         return requests.hasUnsent() || !unsent.isEmpty() || !breaks.isEmpty() || hasUnsentRead();
     }
 
+    /** A later read never waits for an earlier entry, so the last one decides. */
     private boolean hasUnsentRead() {
-        return reads.values().stream().anyMatch(from -> from > numbers);
+        return !reads.isEmpty() && reads.lastEntry().getValue() > numbers;
     }
 
     /** Returns an empty entry. When it comes back from the log, all earlier entries have been applied. */
@@ -347,12 +348,8 @@ final class LogOutbox {
             sent.breaks.forEach((name, operations) -> operations.forEach(
                     operation -> listener.broken(operation, broke(entry, replies, name, operation.token()))));
         }
-        for (Iterator<Map.Entry<Long, Long>> each = reads.entrySet().iterator(); each.hasNext(); ) {
-            Map.Entry<Long, Long> read = each.next();
-            if (read.getValue() <= entry.number()) {
-                each.remove();
-                listener.answered(read.getKey(), Reply.DONE, false);
-            }
+        while (!reads.isEmpty() && reads.firstEntry().getValue() <= entry.number()) {
+            listener.answered(reads.pollFirstEntry().getKey(), Reply.DONE, false);
         }
     }
 }

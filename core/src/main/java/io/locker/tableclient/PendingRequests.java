@@ -7,6 +7,7 @@ import io.locker.statemachine.Command;
 import io.locker.statemachine.Command.RequestId;
 import io.locker.statemachine.LockView;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,12 @@ final class PendingRequests {
     private final Map<String, SessionRequests> sessions = new TreeMap<>();
     /** The unsent requests in order of creation, so that a withdrawal never precedes its acquire. */
     private final TreeMap<Long, PendingRequest> toSend = new TreeMap<>();
+
+    /** The unanswered requests by claim, so that the loss of one hold does not search those of all callers. */
+    private final Map<ClaimId, List<PendingRequest>> byClaim = new HashMap<>();
+
+    /** The unanswered requests that deliver results, which each round of merged work consults. */
+    private final Map<Long, LockOperation.Settle> settles = new TreeMap<>();
 
     private long made;
 
@@ -73,6 +80,10 @@ final class PendingRequests {
         made++;
         PendingRequest pending = new PendingRequest(operation, at, made, numbers.last, command);
         numbers.open.put(pending.number, pending);
+        byClaim.computeIfAbsent(at, absent -> new ArrayList<>(1)).add(pending);
+        if (operation instanceof LockOperation.Settle settle) {
+            settles.put(pending.order, settle);
+        }
         toSend.put(pending.order, pending);
         return pending;
     }
@@ -119,7 +130,7 @@ final class PendingRequests {
         SessionRequests numbers = sessions.get(request.session());
         PendingRequest pending = numbers == null ? null : numbers.open.remove(request.number());
         if (pending != null) {
-            toSend.remove(pending.order);
+            unlist(pending);
         }
         return pending;
     }
@@ -136,17 +147,27 @@ final class PendingRequests {
         if (numbers != null && isOpen(pending)) {
             numbers.open.remove(pending.number);
         }
+        unlist(pending);
+    }
+
+    /** Drops all requests of a claim. */
+    void dropAll(ClaimId at) {
+        List.copyOf(byClaim.getOrDefault(at, List.of())).forEach(this::drop);
+    }
+
+    private void unlist(PendingRequest pending) {
         toSend.remove(pending.order);
+        settles.remove(pending.order);
+        List<PendingRequest> ofClaim = byClaim.get(pending.at);
+        if (ofClaim != null && ofClaim.remove(pending) && ofClaim.isEmpty()) {
+            byClaim.remove(pending.at);
+        }
     }
 
     /** Returns the waiting claims that carry merged work, except those whose results are being sent. */
     List<Claim> unsettledWork(LockView lock) {
         Set<ClaimId> settled = new TreeSet<>();
-        for (PendingRequest pending : all()) {
-            if (pending.operation instanceof LockOperation.Settle settle) {
-                settled.addAll(settle.results().keySet());
-            }
-        }
+        settles.values().forEach(settle -> settled.addAll(settle.results().keySet()));
         return lock.waitingWork().stream()
                 .filter(claim -> !settled.contains(claim.id()))
                 .toList();
@@ -162,7 +183,7 @@ final class PendingRequests {
     List<PendingRequest> end(String session) {
         SessionRequests numbers = sessions.remove(session);
         List<PendingRequest> left = numbers == null ? List.of() : List.copyOf(numbers.open.values());
-        left.forEach(pending -> toSend.remove(pending.order));
+        left.forEach(this::unlist);
         return left;
     }
 

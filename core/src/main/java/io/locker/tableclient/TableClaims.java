@@ -129,11 +129,7 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
 
     @Override
     public void sendNoMore(TableClaim claim) {
-        for (PendingRequest pending : requests.all()) {
-            if (pending.at.equals(claim.id())) {
-                requests.drop(pending);
-            }
-        }
+        requests.dropAll(claim.id());
     }
 
     /** Withdraws an ended claim, because the table may have queued it again or may keep a note for it. */
