@@ -5,14 +5,11 @@ import io.locker.api.OutcomeUnknownException;
 import io.locker.internal.store.RevisionCatchUp;
 import io.locker.spi.TimeSource;
 import io.locker.zookeeper.ZooKeeperConnection.Reply;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.zookeeper.KeeperException.Code;
@@ -24,8 +21,7 @@ import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.SetDataRequest;
 
 /**
- * Commits lists of operations, each atomically. The lists that threads submit while a multi is in flight go into the
- * next multi together.
+ * Commits lists of operations, each atomically. The lists of concurrent callers share a multi.
  *
  * <p>Every multi ends with a write to the clock znode, whose stat gives the zxid and the leader's time.
  *
@@ -33,9 +29,6 @@ import org.apache.zookeeper.proto.SetDataRequest;
  * sent right after a transaction see it, and cost no further round trip.
  */
 final class ZooKeeperTxnBatcher {
-    /** A server drops the connection at a request above jute.maxbuffer, by default 1 MiB. */
-    private static final int MAX_BYTES = 1_000_000;
-
     /** An operation without its path and data: header, version, ACL. */
     private static final int OP_BYTES = 100;
 
@@ -45,9 +38,7 @@ final class ZooKeeperTxnBatcher {
     private final Op tick;
     private final LeaderClock clock;
     private final RevisionCatchUp revisions;
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Queue<Pending> waiting = new ArrayDeque<>();
-    private boolean sending;
+    private final BatchQueue<Pending> queue;
 
     /**
      * A committed transaction.
@@ -73,8 +64,8 @@ final class ZooKeeperTxnBatcher {
         }
     }
 
-    private record Pending(
-            ZooKeeper client, List<Op> ops, List<Op> reads, long bytes, CompletableFuture<Reply> reply) {}
+    private record Pending(ZooKeeper client, List<Op> ops, List<Op> reads, long bytes, CompletableFuture<Reply> reply)
+            implements BatchQueue.Transaction {}
 
     ZooKeeperTxnBatcher(ZooKeeperConnection connection, ZnodeLayout layout, TimeSource time) {
         clock = new LeaderClock(time);
@@ -82,6 +73,7 @@ final class ZooKeeperTxnBatcher {
                 connection.address().toString(), "Raise ZooKeeper's epoch, the upper 32 bits of the revision.", time);
         this.connection = connection;
         tick = Op.setData(layout.clock(), new byte[0], ZnodeLayout.ANY_VERSION);
+        queue = new BatchQueue<>(this::send, time);
     }
 
     /**
@@ -176,13 +168,13 @@ final class ZooKeeperTxnBatcher {
 
     private BiConsumer<ZooKeeper, CompletableFuture<Reply>> submission(List<Op> ops, List<Op> reads) {
         long bytes = bytes(ops);
-        if (bytes > MAX_BYTES) {
+        if (bytes > BatchQueue.MAX_BYTES) {
             throw BackendUnavailableException.lasting(
                     "The write is too large for ZooKeeper; use fewer or smaller claims. bytes=" + bytes + " limit="
-                            + MAX_BYTES,
+                            + BatchQueue.MAX_BYTES,
                     null);
         }
-        return (client, reply) -> submit(new Pending(client, ops, reads, bytes, reply));
+        return (client, reply) -> queue.submit(new Pending(client, ops, reads, bytes, reply));
     }
 
     /** Estimates the size of operations in a request, in bytes. */
@@ -198,47 +190,6 @@ final class ZooKeeperTxnBatcher {
             return create.getData().length;
         }
         return request instanceof SetDataRequest set ? set.getData().length : 0;
-    }
-
-    private void submit(Pending transaction) {
-        lock.lock();
-        try {
-            waiting.add(transaction);
-            if (sending) {
-                return;
-            }
-            sending = true;
-        } finally {
-            lock.unlock();
-        }
-        sendNextBatch();
-    }
-
-    private void sendNextBatch() {
-        List<Pending> batch = takeBatch();
-        if (!batch.isEmpty()) {
-            send(batch, this::sendNextBatch);
-        }
-    }
-
-    private List<Pending> takeBatch() {
-        lock.lock();
-        try {
-            waiting.removeIf(timedOut -> timedOut.reply().isDone());
-            List<Pending> batch = new ArrayList<>();
-            long bytes = 0;
-            while (!waiting.isEmpty()
-                    && (batch.isEmpty()
-                            || batch.get(0).client().equals(waiting.element().client()))
-                    && bytes + waiting.element().bytes() <= MAX_BYTES) {
-                bytes += waiting.element().bytes();
-                batch.add(waiting.remove());
-            }
-            sending = !batch.isEmpty();
-            return batch;
-        } finally {
-            lock.unlock();
-        }
     }
 
     private void send(List<Pending> batch, Runnable afterwards) {
