@@ -9,6 +9,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.Release;
 import io.locker.redis.resp.RedisReply;
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.testkit.Await;

@@ -7,6 +7,8 @@ import io.locker.Locker;
 import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.memory.VirtualTime;
+import io.locker.redis.support.RedisConsole;
+import io.locker.redis.support.RedisMonitor;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.HandOverCost;

@@ -8,6 +8,7 @@ import io.locker.LockerOptions;
 import io.locker.api.Hold;
 import io.locker.api.Loss;
 import io.locker.api.Release;
+import io.locker.redis.support.RedisConsole;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.check.ResourceAccess.Kind;

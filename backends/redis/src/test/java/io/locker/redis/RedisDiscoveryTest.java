@@ -2,6 +2,7 @@ package io.locker.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
 import io.locker.testkit.TestProcess;

@@ -2,6 +2,7 @@ package io.locker.redis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.Check;
 import io.locker.spi.Checkup.Status;
 import io.locker.spi.Question;

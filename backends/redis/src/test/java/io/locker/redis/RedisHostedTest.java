@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;

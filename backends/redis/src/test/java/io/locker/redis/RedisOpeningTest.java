@@ -4,6 +4,7 @@ import static io.locker.testsupport.Failures.REFUSED_LOGIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.BackendUnavailableException;
+import io.locker.redis.support.RedisConsole;
 import io.locker.redis.topology.RedisPrimaryFinder;
 import io.locker.spi.HostPort;
 import io.locker.spi.StoreBackend;

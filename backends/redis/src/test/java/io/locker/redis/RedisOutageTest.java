@@ -1,5 +1,6 @@
 package io.locker.redis;
 
+import io.locker.redis.support.RedisConsole;
 import io.locker.testsupport.outage.BlockedWrites;
 import io.locker.testsupport.outage.OutageCluster;
 import io.locker.testsupport.outage.OutageContract;

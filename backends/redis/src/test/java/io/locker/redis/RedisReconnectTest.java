@@ -7,6 +7,8 @@ import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisCredentialsProvider;
 import io.locker.api.LockException;
 import io.locker.internal.failure.RetryPolicy;
+import io.locker.redis.support.RedisConsole;
+import io.locker.redis.support.SkippingTime;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;

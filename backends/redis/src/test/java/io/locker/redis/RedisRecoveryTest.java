@@ -8,6 +8,7 @@ import io.lettuce.core.RedisCredentialsProvider;
 import io.locker.Locker;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions;
 import io.locker.testkit.Await;

@@ -12,6 +12,7 @@ import io.locker.api.LockException;
 import io.locker.api.LockName;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.redis.resp.Utf8;
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.RedisLaunchConfig;

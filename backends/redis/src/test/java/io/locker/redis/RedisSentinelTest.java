@@ -12,6 +12,7 @@ import io.locker.api.Hold;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.redis.resp.RedisReply;
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.testkit.Await;

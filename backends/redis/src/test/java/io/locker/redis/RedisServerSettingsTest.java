@@ -3,6 +3,7 @@ package io.locker.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.Capability;
 import io.locker.spi.StoreBackend;
 import io.locker.testkit.Await;

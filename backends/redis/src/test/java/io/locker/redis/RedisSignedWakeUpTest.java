@@ -3,6 +3,7 @@ package io.locker.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.locker.api.LockName;
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.Swap;

@@ -2,6 +2,7 @@ package io.locker.redis;
 
 import io.locker.LockerOptions;
 import io.locker.redis.resp.RedisReply;
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.BackendProvider.OpenRequest;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;

@@ -1,6 +1,7 @@
 package io.locker.redis;
 
 import io.locker.api.LockName;
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.StoreSessions.NewSession;
 import io.locker.spi.StoreSessions.WakeListener;

@@ -1,6 +1,7 @@
 package io.locker.redis;
 
 import io.locker.redis.resp.RedisReply;
+import io.locker.redis.support.RedisConsole;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.RedisLaunchConfig;
 import io.locker.testsupport.server.TestServer;

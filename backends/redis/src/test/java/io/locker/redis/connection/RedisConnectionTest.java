@@ -3,11 +3,11 @@ package io.locker.redis.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.locker.redis.RedisConsole;
 import io.locker.redis.connection.BrokenConnectionException.DeliveryStatus;
 import io.locker.redis.resp.RedisErrorReplyException;
 import io.locker.redis.resp.RedisReply;
 import io.locker.redis.resp.RedisRequest;
+import io.locker.redis.support.RedisConsole;
 import io.locker.spi.HostPort;
 import io.locker.spi.TimeSource;
 import io.locker.testkit.Await;

@@ -2,13 +2,13 @@ package io.locker.redis.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.locker.redis.SkippingTime;
 import io.locker.redis.connection.BrokenConnectionException.DeliveryStatus;
 import io.locker.redis.resp.RedisErrorReplyException;
 import io.locker.redis.resp.RedisReply;
 import io.locker.redis.resp.RedisRequest;
 import io.locker.redis.resp.RespStream;
 import io.locker.redis.resp.Utf8;
+import io.locker.redis.support.SkippingTime;
 import io.locker.redis.transport.TcpTransport;
 import io.locker.redis.transport.Transport;
 import io.locker.spi.TimeSource;

@@ -3,8 +3,6 @@ package io.locker.redis.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.locker.redis.RedisConsole;
-import io.locker.redis.RedisMonitor;
 import io.locker.redis.address.RedisKeys;
 import io.locker.redis.connection.PendingRedisRequest;
 import io.locker.redis.connection.RedisConnection;
@@ -13,6 +11,8 @@ import io.locker.redis.resp.RedisRequest;
 import io.locker.redis.resp.Utf8;
 import io.locker.redis.store.SharedScriptCalls.Part;
 import io.locker.redis.store.SharedScriptCalls.Result;
+import io.locker.redis.support.RedisConsole;
+import io.locker.redis.support.RedisMonitor;
 import io.locker.spi.HostPort;
 import io.locker.testkit.Await;
 import io.locker.testsupport.server.RedisLaunchConfig;

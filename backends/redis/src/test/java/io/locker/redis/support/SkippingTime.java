@@ -1,4 +1,4 @@
-package io.locker.redis;
+package io.locker.redis.support;
 
 import io.locker.spi.TimeSource;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.locker.redis;
+package io.locker.redis.support;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -84,7 +84,7 @@ public final class RedisConsole implements AutoCloseable {
     }
 
     /** Skips the test if the server is older than the given major version. */
-    void assumeVersion(int major) {
+    public void assumeVersion(int major) {
         String version = fact("server", "redis_version");
         assumeTrue(
                 Integer.parseInt(version.split("\\.", 2)[0]) >= major,
@@ -95,14 +95,14 @@ public final class RedisConsole implements AutoCloseable {
      * Waits until a replica has confirmed a write to this primary, because a connected replica may not receive writes
      * yet.
      */
-    void awaitReplica() {
+    public void awaitReplica() {
         ask("SET", "written", "once");
         ask("DEL", "written");
         Await.until("the replica is in step", () -> ask("WAIT", "1", "100").isNumber(1));
     }
 
     /** One line of INFO. */
-    String fact(String section, String name) {
+    public String fact(String section, String name) {
         return ask("INFO", section)
                 .text()
                 .lines()

@@ -1,4 +1,4 @@
-package io.locker.redis;
+package io.locker.redis.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Records every request that clients send to a server, as the server's MONITOR command reports it. */
 public final class RedisMonitor implements AutoCloseable {
     /** The request by which a session stays alive. */
-    static final String HEARTBEAT = "heartbeat";
+    public static final String HEARTBEAT = "heartbeat";
 
     /** Matches a heartbeat: a script call with one session key, and the lease as its only argument. */
     private static final String BEAT = "^[^\"]*\"EVALSHA\" \"\\w+\" \"1\" \"[^\"]*:s:[^\"]*\" \"\\d+\"$";
@@ -47,7 +47,7 @@ public final class RedisMonitor implements AutoCloseable {
     }
 
     /** Discards the requests recorded so far. */
-    void forget() {
+    public void forget() {
         catchUp();
         seen.clear();
     }
@@ -63,7 +63,7 @@ public final class RedisMonitor implements AutoCloseable {
     }
 
     /** Returns the names of the commands that scripts have run. */
-    List<String> scriptCommands() {
+    public List<String> scriptCommands() {
         catchUp();
         return seen.stream()
                 .filter(line -> line.contains(" lua] "))
@@ -71,7 +71,7 @@ public final class RedisMonitor implements AutoCloseable {
                 .toList();
     }
 
-    List<String> requestsWithoutHeartbeats() {
+    public List<String> requestsWithoutHeartbeats() {
         return requests().stream().filter(command -> !command.equals(HEARTBEAT)).toList();
     }
 

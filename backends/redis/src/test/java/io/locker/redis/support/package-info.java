@@ -1,0 +1,5 @@
+/** Tools that the tests of several packages share. */
+@NullMarked
+package io.locker.redis.support;
+
+import org.jspecify.annotations.NullMarked;
