@@ -99,7 +99,7 @@ final class RedisWakeUps implements AutoCloseable {
             try {
                 listener.run();
             } catch (RuntimeException e) {
-                System.getLogger(RedisWakeUps.class.getName()).log(Level.WARNING, "A listener failed.", e);
+                System.getLogger("io.locker.redis.RedisWakeUps").log(Level.WARNING, "A listener failed.", e);
             }
         }
 
@@ -198,7 +198,7 @@ final class RedisWakeUps implements AutoCloseable {
                 failures++;
                 backoff = AFTER_REFUSAL;
                 waiting.forEach(subscriber -> subscriber.open.completeExceptionally(e));
-                System.getLogger(RedisWakeUps.class.getName())
+                System.getLogger("io.locker.redis.RedisWakeUps")
                         .log(Level.WARNING, "The connection for wake-ups failed with an unexpected error.", e);
             }
             end(backoff.delay(failures + 1));

@@ -65,7 +65,7 @@ final class SentinelWatch implements AutoCloseable {
             } catch (BackendUnavailableException e) {
                 // The next request meets the same failure, and reports it to its caller.
             } catch (RuntimeException e) {
-                System.getLogger(SentinelWatch.class.getName())
+                System.getLogger("io.locker.redis.SentinelWatch")
                         .log(Level.WARNING, "Polling the Sentinels failed with an unexpected error.", e);
             }
         }
