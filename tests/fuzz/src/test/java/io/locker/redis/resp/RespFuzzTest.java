@@ -1,9 +1,10 @@
-package io.locker.redis;
+package io.locker.redis.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import io.locker.spi.HostPort;
+import io.locker.redis.store.PubSubParser;
+import io.locker.redis.topology.ClusterSlotsParser;
 import java.net.ProtocolException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -70,12 +71,8 @@ class RespFuzzTest {
 
     /** Passes a reply to the code that accepts any structure. */
     private static void interpret(RedisReply reply) {
-        var unusedNodes = KnownNodes.parse(new HostPort("a", 1), reply.said());
-        try {
-            var unusedMessage = RedisSubscription.parse(reply);
-        } catch (ProtocolException e) {
-            // Most replies are not pub/sub messages.
-        }
+        ClusterSlotsParser.parse(reply);
+        PubSubParser.parse(reply);
     }
 
     private static String show(@Nullable Object value) {

@@ -1,5 +1,5 @@
 /** Fuzz tests of the backend on Redis. */
 @NullMarked
-package io.locker.redis;
+package io.locker.redis.resp;
 
 import org.jspecify.annotations.NullMarked;

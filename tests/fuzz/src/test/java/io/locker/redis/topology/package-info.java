@@ -1,0 +1,5 @@
+/** Fuzz tests of the backend on Redis. */
+@NullMarked
+package io.locker.redis.topology;
+
+import org.jspecify.annotations.NullMarked;
