@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.locker.testkit.Await;
 import io.locker.testkit.DetectsKnownFault;
 import io.locker.testkit.TestProcess;
+import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The command on a versioned store. All steps share one test, so that the dead holder's lease ends meanwhile. */
@@ -15,6 +18,14 @@ abstract class VersionedStoreCommandTest extends CommandTest {
 
     /** Returns a text that the address contains or refers to, and that no command may show. */
     abstract String secret();
+
+    /** On a busy machine, loading a driver can use up the default timeout of a command's first request. */
+    @Override
+    TestProcess start(List<String> command, Map<String, String> environment, Redirect in) {
+        Map<String, String> patient = new HashMap<>(environment);
+        patient.put("LOCKER_REQUEST_TIMEOUT", "30s");
+        return super.start(command, patient, in);
+    }
 
     @Test
     @DetectsKnownFault("C10")
@@ -49,7 +60,8 @@ abstract class VersionedStoreCommandTest extends CommandTest {
         TestProcess holder = run("--ttl", "10m", "orders/42", "--", "sh", "-c", "echo held; exec sleep 600")
                 .awaitOut("held");
 
-        assertThat(run("--no-wait", "orders/42", "--", "true").exitCode()).isEqualTo(75);
+        TestProcess rival = run("--no-wait", "orders/42", "--", "true");
+        assertThat(rival.exitCode(FILLS_CACHE)).as(rival.err()).isEqualTo(75);
         assertThat(succeed("ls")).contains("orders/42", "pid " + holder.pid());
         assertThat(succeed("top", "--once")).contains("orders/42");
         try (TestProcess ui = locker("ui", "--listen", "0").awaitOut("/\n")) {
