@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A server that belongs to no replica set. */
-@Tag("ci")
+@Tag("slow")
 final class MongoStandaloneTest {
     @AutoClose
     private static @Nullable TestServer server;

@@ -4,7 +4,7 @@ import io.locker.testkit.StoreContract;
 import io.locker.testkit.StoreSubject;
 import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
+@Tag("slow")
 final class MongoStoreContractTest extends StoreContract {
     @Override
     protected StoreSubject newSubject() {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The lock contract behind PgBouncer in transaction mode, where all clients share a few connections to the server. */
 @RunsReducedContract
-@Tag("ci")
+@Tag("slow")
 final class PgBouncerLockContractTest extends LockContract {
     private static final int CONNECTIONS = 4;
 

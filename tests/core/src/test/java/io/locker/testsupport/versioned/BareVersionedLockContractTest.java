@@ -9,7 +9,7 @@ import io.locker.testkit.contract.VersionedLockSubject;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the lock contract on a versioned store that has neither a clock nor a change feed. */
-@Tag("ci")
+@Tag("slow")
 @RunsReducedContract
 final class BareVersionedLockContractTest extends LockContract {
     @Override
