@@ -13,16 +13,16 @@ import java.util.TreeSet;
 /** The status of this process's claims, from a local replica of the table or from a service's messages. */
 interface ClaimStatusSource {
 
-    /** Returns the status of a claim at the first of its locks that has it. */
+    /** Returns the status of a claim. If it requests several locks, the first one that knows the claim decides. */
     Reply standing(TableClaim claim);
 
-    /** Returns whether the table may still contain the claim, or a note for it. */
+    /** Returns whether the table may still contain the claim, its result, or the notice that its hold was broken. */
     boolean mayStand(TableClaim claim);
 
     /** Returns whether the backend can lose a grant that it has reported, and grant the claim again. */
     boolean mayForget();
 
-    /** Whether a kept grant may be in the way of a claim. */
+    /** Returns whether the claim may be blocked by a kept lock. */
     boolean mayBeKept(TableClaim claim);
 
     /** Returns the last known number of claims ahead of this one. */

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules the maintenance that one participant does for all: expiring dead sessions, advancing the table's time, and
- * taking snapshots. Each participant waits according to its rank among the live sessions, so that usually only one
- * appends an entry.
+ * taking snapshots. Each participant waits longer the more live sessions precede its own in the table, so that usually
+ * only one appends an entry.
  */
 final class ExpiryAndSnapshotScheduler {
     private static final int MAX_SLOTS = 20;
@@ -97,7 +97,10 @@ final class ExpiryAndSnapshotScheduler {
         return watch.isSilent(session, now);
     }
 
-    /** How much longer than the first in rank this participant waits. */
+    /**
+     * Returns how long this participant leaves maintenance to others: one time slot for each live session that precedes
+     * its own in the table.
+     */
     private long rankDelay(long now) {
         int before = 0;
         for (SessionView session : replica.table().sessions()) {
@@ -109,12 +112,12 @@ final class ExpiryAndSnapshotScheduler {
         return (before + 1) * settings.slot();
     }
 
-    /** Whether there is something to append. */
+    /** Returns whether this participant has a maintenance entry to append. */
     boolean isDue(long now) {
         return digestToAppend != null || now - due(now) >= 0;
     }
 
-    /** When there will be something to append, if nothing happens until then. */
+    /** Returns when the next maintenance entry is due, if nothing happens until then. */
     long due(long now) {
         long due = Math.min(watch.due(now) - now, Long.MAX_VALUE / 4);
         if (replica.table().nextChange() != 0) {
@@ -150,7 +153,7 @@ final class ExpiryAndSnapshotScheduler {
         return commands;
     }
 
-    /** Returns whether the next entry should be a mark, which starts a snapshot. */
+    /** Returns whether the next entry should be marked as the point at which a snapshot is taken. */
     boolean marks(long now) {
         if (!wantsMark || now - markAt < 0) {
             return false;
@@ -159,14 +162,14 @@ final class ExpiryAndSnapshotScheduler {
         return true;
     }
 
-    /** Removes and returns the digest that waits to be appended. */
+    /** Removes and returns the digest (the hash of the table at a snapshot) that waits to be appended. */
     Optional<Digest> digest() {
         Digest said = digestToAppend;
         digestToAppend = null;
         return Optional.ofNullable(said);
     }
 
-    /** Queues a digest again, because its entry may not have reached the log. */
+    /** Queues a snapshot's hash again, because the entry that carried it may not have reached the log. */
     void resendDigest(Digest digest) {
         digestToAppend = digest;
     }
@@ -177,7 +180,7 @@ final class ExpiryAndSnapshotScheduler {
         return toSave;
     }
 
-    /** Records that a snapshot was saved, and queues its digest for the other participants to compare. */
+    /** Records that a snapshot was saved, and queues its hash, which the other participants compare with their own. */
     void saved(Snapshot saved) {
         if (saved.equals(toSave)) {
             toSave = null;

@@ -62,7 +62,7 @@ final class LogOutbox {
         void answer(long ticket, BackendResponse response);
     }
 
-    /** An entry that was passed on for appending, with the requests that it carries. */
+    /** An entry that this participant has submitted to the log, with the requests that it carries. */
     static final class SentEntry {
         private final LogEntry entry;
         private final List<PendingRequest> pending = new ArrayList<>();
@@ -126,7 +126,7 @@ final class LogOutbox {
         return inFlight == null && now - notBefore() >= 0;
     }
 
-    /** Returns whether appending must pause, because too many entries have not come back from the log. */
+    /** Returns whether appending must pause, because the log has yet to deliver too many of the submitted entries. */
     boolean isFlooded() {
         return unseen.values().stream().filter(sent -> !sent.failed).count() >= MAX_UNDELIVERED;
     }
@@ -160,12 +160,12 @@ final class LogOutbox {
         return requests.hasUnsent() || !unsent.isEmpty() || !breaks.isEmpty() || hasUnsentRead();
     }
 
-    /** A later read never waits for an earlier entry, so the last one decides. */
+    /** Returns whether a read needs a new entry. It checks only the newest read, which waits for the latest entry. */
     private boolean hasUnsentRead() {
         return !reads.isEmpty() && reads.lastEntry().getValue() > numbers;
     }
 
-    /** Returns an empty entry. When it comes back from the log, all earlier entries have been applied. */
+    /** Returns an empty entry. Once the log delivers it, this participant has applied all earlier entries. */
     SentEntry barrier() {
         return hand(new EntryBuilder(List.of()).sent(false, Optional.empty()));
     }

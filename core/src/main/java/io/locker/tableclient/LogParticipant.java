@@ -46,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  *       participant appends it only after the session has been silent for a whole lease, on its own monotonic clock.
  *   <li>A participant that resubscribes checks the last entry that it applied. If the log has a different entry there,
  *       the participant restarts from the newest snapshot, and compares its claims with the table.
- *   <li>A participant stops if it cannot read an entry, or if its digest differs from a reported one. Once its sessions
- *       have ended, it may join again like a new client.
+ *   <li>A participant stops if it cannot read an entry, or if its table's hash differs from another participant's. Once
+ *       its sessions have ended, it may join again like a new client.
  * </ol>
  *
  * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
@@ -62,7 +62,7 @@ public final class LogParticipant {
         NEW,
         /** The participant is loading the newest snapshot. */
         JOINING,
-        /** The participant is applying earlier entries, up to one of its own. */
+        /** The participant is applying the existing entries, until it reads one that it has appended itself. */
         CATCHING_UP,
         /** The participant is serving requests. */
         SERVING,
@@ -98,7 +98,10 @@ public final class LogParticipant {
     private final ReplicaSync sync;
     private final ObservedSessions observed = new ObservedSessions();
 
-    /** Sessions whose request numbers were discarded by a stop. They must end before a restart. */
+    /**
+     * The sessions whose request numbers were discarded when this participant stopped. It cannot restart until they
+     * have ended.
+     */
     private final Set<String> stoppedSessions = new TreeSet<>();
 
     private long ownEntryAt;
@@ -165,8 +168,8 @@ public final class LogParticipant {
     }
 
     /**
-     * Stops following the log until the next request, which continues as after a lost connection. The caller must have
-     * no session left.
+     * Stops following the log. The next request makes this participant subscribe again, as it does after a lost
+     * connection. The caller must have no open session.
      *
      * @param now the time
      * @return false if I/O is in progress or due, in which case nothing has changed
@@ -187,7 +190,7 @@ public final class LogParticipant {
         }
     }
 
-    /** A stop needs an operator, so callers do not wait for it to pass. */
+    /** Returns the exception of a stopped participant. It is permanent, because an operator must intervene. */
     private BackendUnavailableException unavailable() {
         return BackendUnavailableException.lasting(String.valueOf(sync.stopped()), null);
     }
@@ -293,7 +296,7 @@ public final class LogParticipant {
     /**
      * Returns the next I/O task other than an append.
      *
-     * @param saves whether there is time to save a snapshot
+     * @param saves whether the task may be to save a snapshot
      * @param now the time
      * @return the task; null if one is running or there is nothing to do
      */
@@ -393,10 +396,11 @@ public final class LogParticipant {
             seenOwn(entry, applied.replies(), now);
         }
         boolean caughtUp = !wasServing && sync.phase() == Phase.SERVING;
-        // A log that became shorter may never reach the index of an entry that it confirmed before the barrier.
+        // A truncated log may never reach the index that it confirmed for an entry. So once the replica has caught up,
+        // every confirmed entry that was not delivered counts as lost, whatever its index.
         lost(caughtUp ? Long.MAX_VALUE : sync.replica().index());
         if (caughtUp && table().grants() < claims.tokens().highest()) {
-            outbox.read(); // causes an entry, which raises the tokens
+            outbox.read(); // forces an append, which carries the command that raises the token counter
         }
         if (sync.phase() == Phase.CATCHING_UP) {
             return; // the claims are compared with the table once the replica has caught up
@@ -432,14 +436,14 @@ public final class LogParticipant {
         });
     }
 
-    /** Returns the updates of operations and holds since the last call. */
+    /** Removes and returns the pending updates of operations and holds. */
     public List<ClaimUpdate> updates() {
         List<ClaimUpdate> told = List.copyOf(updates);
         updates.clear();
         return told;
     }
 
-    /** Returns the responses since the last call. */
+    /** Removes and returns the pending responses. */
     public List<Answer> answers() {
         List<Answer> given = List.copyOf(answers);
         answers.clear();
@@ -490,7 +494,10 @@ public final class LogParticipant {
         return table().lock(name).map(requests::unsettledWork).orElse(List.of());
     }
 
-    /** Returns what this participant knows about a session. One that its owner has closed counts as alive. */
+    /**
+     * Returns whether a session is alive, as far as this participant knows. A session that its owner has closed counts
+     * as alive.
+     */
     public Liveness liveness(String session, long now) {
         return table().session(session)
                 .map(open ->

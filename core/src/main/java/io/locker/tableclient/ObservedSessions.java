@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a participant knows about the liveness of sessions. No session ends because of it, so it may use the log's
- * timestamps, on which no lease may depend.
+ * What a participant knows about the liveness of sessions. This information is only reported and never ends a session,
+ * so it may rely on the log's timestamps, which are not safe for timing a lease.
  */
 final class ObservedSessions {
     private static final int MAX_EXPIRED = 10_000;
@@ -22,7 +22,10 @@ final class ObservedSessions {
     private final Set<String> expired = new LinkedHashSet<>();
     private long lastTimestamp;
 
-    /** Records that the participant has caught up. Earlier entries may be of any age. */
+    /**
+     * Records the heartbeat counts when the participant has caught up. The heartbeats so far may be old, so they do not
+     * prove that a session is alive.
+     */
     void caughtUp(LockTable table) {
         beatsAtJoin.clear();
         table.sessions().forEach(session -> beatsAtJoin.put(session.session(), session.beat()));

@@ -18,18 +18,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of all sessions of this process. Each has a number of its own and is sent again with the same number
- * until it is answered, so that the table carries it out once.
+ * The requests of all sessions of this process. The client resends each request with the same number until it is
+ * answered, and the table uses that number to execute it only once.
  */
 final class PendingRequests {
     private final Map<String, SessionRequests> sessions = new TreeMap<>();
     /** The unsent requests in order of creation, so that a withdrawal never precedes its acquire. */
     private final TreeMap<Long, PendingRequest> toSend = new TreeMap<>();
 
-    /** The unanswered requests by claim, so that the loss of one hold does not search those of all callers. */
+    /** The unanswered requests, indexed by claim so that dropping those of one claim needs no search. */
     private final Map<ClaimId, List<PendingRequest>> byClaim = new HashMap<>();
 
-    /** The unanswered requests that deliver results, which each round of merged work consults. */
+    /** The unanswered requests that deliver results of merged work, indexed because every batch looks them up. */
     private final Map<Long, LockOperation.Settle> settles = new TreeMap<>();
 
     private long made;
@@ -53,7 +53,9 @@ final class PendingRequests {
         final ClaimId at;
         /** Whether the request has been sent, and so may have been executed. */
         boolean maybeDone;
-        /** Whether this is a deferred release that the service has accepted, and whose owner has been notified. */
+        /**
+         * Whether this is a release that the service has accepted but not yet answered. Its owner has been notified.
+         */
         boolean accepted;
         /** How often the request has been sent. */
         int sent;
@@ -135,13 +137,13 @@ final class PendingRequests {
         return pending;
     }
 
-    /** Whether somebody still waits for a request to be answered. */
+    /** Returns whether the request is still pending: it has been neither answered nor dropped. */
     boolean isOpen(PendingRequest pending) {
         SessionRequests numbers = sessions.get(pending.at.session());
         return numbers != null && numbers.open.get(pending.number) == pending;
     }
 
-    /** Drops a request: nobody waits for it any more, and it is not sent again. */
+    /** Drops a request, so that it is not sent again and its reply is ignored. */
     void drop(PendingRequest pending) {
         SessionRequests numbers = sessions.get(pending.at.session());
         if (numbers != null && isOpen(pending)) {

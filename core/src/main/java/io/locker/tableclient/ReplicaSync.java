@@ -19,7 +19,10 @@ final class ReplicaSync {
     private static final long REFOLLOW_DELAY = 20_000_000L;
     private static final long RESTART_DELAY = 5_000_000_000L;
     private static final int MAX_MISMATCHES = 10;
-    /** If the log delivers nothing for this many slots, an appended barrier may have been lost. */
+    /**
+     * After this many time slots without a delivery, the participant appends another {@linkplain #needsBarrier
+     * barrier}, in case the log has lost the first.
+     */
     private static final int QUIET_SLOTS = 20;
 
     /** The position of a delivered entry relative to those that have been applied. */
@@ -88,7 +91,7 @@ final class ReplicaSync {
         return suspended;
     }
 
-    /** Joins like a new client if this one has stopped, but not more often than every few seconds. */
+    /** Makes a stopped participant join the log like a new client, if a few seconds have passed since it stopped. */
     void restart(long now) {
         if (phase == Phase.STOPPED && currentTask == null && now - retry.endsAt(false) >= 0) {
             stopped = null;
@@ -106,7 +109,7 @@ final class ReplicaSync {
         return currentTask instanceof SaveSnapshot;
     }
 
-    /** Whether the log with this creation time lacks entries that were applied here. */
+    /** Returns whether the log lacks entries that this replica has applied, for example because it was recreated. */
     boolean hasLostEntries(long madeAt) {
         return damaged || (known && madeAt != logMadeAt);
     }
@@ -130,7 +133,10 @@ final class ReplicaSync {
         return catchesUp && (barrier == 0 || (target != 0 && now - quietUntil >= 0));
     }
 
-    /** Records that a barrier was sent. Later barriers serve only in case the log has lost the first. */
+    /**
+     * Records that a barrier was sent. Only the first one's number is kept, because the delivery of that entry or any
+     * later one completes the catch-up.
+     */
     void barrier(long number) {
         barrier = barrier == 0 ? number : barrier;
     }
@@ -184,7 +190,7 @@ final class ReplicaSync {
         return currentTask;
     }
 
-    /** When there will be a task; far in the future if there is none. */
+    /** Returns when the next task is due; far in the future if there is none. */
     long due(@Nullable Snapshot toSave, boolean heartbeatWaits, long now) {
         boolean takesPart = phase != Phase.STOPPED && phase != Phase.NEW && !suspended;
         boolean saves = phase == Phase.SERVING && toSave != null;
@@ -244,7 +250,7 @@ final class ReplicaSync {
         }
     }
 
-    /** Begins again from the newest snapshot; false if that has been tried too often. */
+    /** Restarts from the newest snapshot, and returns false if too many restarts in a row have failed. */
     boolean beginAgain(long now) {
         mismatches++;
         damaged = true;

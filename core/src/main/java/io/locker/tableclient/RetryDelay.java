@@ -1,6 +1,9 @@
 package io.locker.tableclient;
 
-/** The delay before the next attempt. It is cut short while a heartbeat waits, because the lease keeps running. */
+/**
+ * The delay before the next attempt. It is shorter while a heartbeat waits to be sent, so that the lease does not
+ * expire meanwhile.
+ */
 final class RetryDelay {
     private static final long MAX_FOR_HEARTBEAT = 100_000_000L;
 

@@ -24,7 +24,7 @@ final class ServiceClaimStatusSource implements ClaimStatusSource {
         complete = true;
     }
 
-    /** Discards the report, because later events can outdate it. */
+    /** Discards the status that {@link #begin} recorded, because later events can make it stale. */
     void end() {
         standings.clear();
         complete = false;

@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Times are nanoseconds of one monotonic clock. Not safe for use by several threads.
  */
 public final class ServiceClient {
-    /** The silence that the client tolerates on a connection even if its leases are short. */
+    /** The minimum time for which a connection may be silent before the client closes it, however short the leases. */
     private static final long MIN_SILENCE = 500_000_000L;
 
     private static final long NEVER = Long.MAX_VALUE / 4;
@@ -66,7 +66,7 @@ public final class ServiceClient {
      * The response to a request.
      *
      * @param ticket the number that identifies the request
-     * @param word the response; its id has no meaning
+     * @param word the response; callers must ignore its call id
      */
     public record AnsweredQuestion(long ticket, Response word) {}
 
@@ -78,7 +78,7 @@ public final class ServiceClient {
     private final List<ClaimUpdate> updates = new ArrayList<>();
     private final List<AnsweredQuestion> answers = new ArrayList<>();
     private final TableClaims claims;
-    /** The leases of the sessions that are open as far as is known. */
+    /** The lease of each session that this client believes to be open. */
     private final Map<String, Long> liveSessions = new LinkedHashMap<>();
 
     private final Set<String> endedSessions = new TreeSet<>();
@@ -103,8 +103,8 @@ public final class ServiceClient {
     }
 
     /**
-     * Submits a request to open, renew or close a session. It is answered by {@link CommandExecuted}, which
-     * {@link ServiceMessageTranslator#seen} understands, or {@link Failed}.
+     * Submits a request to open, renew or close a session. The response is {@link CommandExecuted} or {@link Failed};
+     * convert it with {@link ServiceMessageTranslator#seen}.
      *
      * @param request the request
      * @return the number that identifies the request
@@ -199,7 +199,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Gives up the connection until the next call needs one. The caller must have no session left.
+     * Releases the connection until the next call needs one. The caller must have no open session.
      *
      * @return false if a connection is needed or being opened, in which case nothing has changed
      */
@@ -428,7 +428,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns the updates of operations and holds since the last call.
+     * Removes and returns the pending updates of operations and holds.
      *
      * @return the updates in order
      */
@@ -439,7 +439,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns the responses since the last call.
+     * Removes and returns the pending responses.
      *
      * @return the responses in order
      */
@@ -461,7 +461,7 @@ public final class ServiceClient {
     }
 
     /**
-     * Returns when a connection must next be opened or closed, or calls be sent, if nothing else happens.
+     * Returns when the caller must next open a connection, close it or send calls, if nothing else happens.
      *
      * @param now the time
      * @return the time; far in the future if there is nothing to do

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class ServiceConnectionState {
     private static final Backoff BACKOFF = Backoff.ofMillis(20, 1_280);
 
-    /** How a client is connected. */
+    /** The state of the connection. */
     private enum State {
         NONE,
         OPENING,
@@ -44,12 +44,12 @@ final class ServiceConnectionState {
         return state == State.OPEN;
     }
 
-    /** Whether there is no connection, and nobody opens one. */
+    /** Returns whether no connection is open or being opened. */
     boolean isMissing() {
         return state == State.NONE;
     }
 
-    /** Begins to open a connection, if there is none and it is not too early. */
+    /** Marks a connection as being opened; returns false if there already is one or the retry delay has not passed. */
     boolean begin(long now) {
         if (state != State.NONE || now - notBefore() < 0) {
             return false;
@@ -73,7 +73,7 @@ final class ServiceConnectionState {
         return failures;
     }
 
-    /** Gives up the connection without counting a failure; returns false while one is being opened. */
+    /** Releases the connection without counting a failure; returns false while one is being opened. */
     boolean release() {
         if (state == State.OPEN) {
             state = State.NONE;

@@ -123,7 +123,7 @@ public final class ServiceMessageTranslator {
         return new SessionResumed(id, true, standings);
     }
 
-    /** A released hold counts as gone for its session, even while its minimum hold time lasts. */
+    /** Returns whether a claim has ended for its session. A released hold has, even during its minimum hold time. */
     private static boolean isGone(Reply reply) {
         return reply instanceof Reply.Unknown || reply instanceof Reply.Released;
     }
@@ -154,7 +154,7 @@ public final class ServiceMessageTranslator {
     /**
      * Decodes the lock in the response to an inspection.
      *
-     * @param name its name
+     * @param name the name of the lock
      * @param looked the response from {@link #looked}
      * @return the lock, with the waiters at the front of the queue
      */

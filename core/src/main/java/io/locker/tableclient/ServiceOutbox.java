@@ -37,7 +37,7 @@ final class ServiceOutbox {
     private long tickets;
     private long calls;
 
-    /** What a call is about. */
+    /** The request that a call carries, kept so that the client can handle the response or resend the call. */
     interface CallSubject {}
 
     /** A call that asks the service to send a session's events on this connection. */

@@ -48,8 +48,8 @@ final class SessionCommandTranslator {
     }
 
     /**
-     * Adds the ticket number to an immediate grant, which older servers omit. In the response to a request's first
-     * transmission, the lock's latest number is that of this claim.
+     * Adds the ticket number to an immediate grant, because older servers omit it. Use this only for a request that was
+     * sent once: only then is the lock's latest ticket number that of this claim.
      */
     static Reply numbered(CommandExecuted replied) {
         LockDetails lock = replied.lock();

@@ -21,7 +21,7 @@ final class TableClaim extends ProcessWideClaim {
     /** Whether an abandoned upgrade or downgrade may have taken effect. */
     boolean mayBeConverted;
 
-    /** The revision that the next grant or upgrade of this claim must exceed. */
+    /** The revision that this claim's next grant or upgrade must exceed; otherwise the backend has lost data. */
     long floor;
     /** The details of the lock that a service reported last. */
     private @Nullable LockDetails told;

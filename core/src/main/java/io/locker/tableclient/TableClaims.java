@@ -50,7 +50,10 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         return new TableClaim(name, first, waitMode);
     }
 
-    /** A claim with an actor is not shared within the process, so that the table can detect its deadlocks. */
+    /**
+     * Returns whether a claim needs its own place in the table's queue. A claim with an actor does, so that the table
+     * can detect its deadlocks.
+     */
     @Override
     public boolean standsAlone(Claim claim) {
         return super.standsAlone(claim) || !claim.origin().actor().isEmpty();
@@ -98,7 +101,8 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
     }
 
     /**
-     * Drops an unsent acquire. A sent one is repeated until it is answered, so that no late copy undoes the withdrawal.
+     * Drops the claim's acquire if it is unsent, and returns whether it did. A sent acquire must be resent until it is
+     * answered; otherwise a delayed copy could add the claim again after its withdrawal.
      */
     @Override
     public boolean takeBack(TableClaim claim) {
@@ -132,7 +136,10 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         requests.dropAll(claim.id());
     }
 
-    /** Withdraws an ended claim, because the table may have queued it again or may keep a note for it. */
+    /**
+     * Withdraws an ended claim, because the table may have queued it again, or may still store its result or the notice
+     * that its hold was broken.
+     */
     @Override
     public void clear(TableClaim claim) {
         if (statusSource.mayStand(claim)) {
@@ -189,7 +196,8 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         } else if (operation instanceof LockOperation.Withdraw
                 && reply instanceof Reply.Unknown
                 && claim.cameWhileLeaving) {
-            // The withdrawal may have overtaken its claim, and a repetition of it gets only the remembered reply.
+            // The withdrawal may have reached the table before the acquire. Send a new one, because the table would
+            // answer a resent one with its cached reply.
             claim.cameWhileLeaving = false;
             sendWithdraw(operation.id(), claim);
         } else if (operation instanceof LockOperation.Withdraw || operation instanceof LockOperation.Release) {
@@ -203,7 +211,10 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
     }
 
-    /** Tells the owner that its hold is over. The request stays open, so that it is sent again until it is answered. */
+    /**
+     * Tells the owner that its hold has ended, because the service has accepted the release. The request stays pending,
+     * so that the client resends it until it is answered.
+     */
     void releaseAccepted(@Nullable PendingRequest pending, long now) {
         if (pending != null && pending.operation instanceof LockOperation.Release && requests.isOpen(pending)) {
             pending.accepted = true;
@@ -261,7 +272,10 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         return reply instanceof Reply.Granted || reply instanceof Reply.Queued || reply instanceof Reply.Settled;
     }
 
-    /** Withdraws a claim that a late copy of its acquire has revived, after the log lost the entry that ended it. */
+    /**
+     * Withdraws a claim that this process has already ended. A delayed copy of its acquire can add it again if the log
+     * has lost the entry that ended it.
+     */
     private void withdrawOrphan(Event.ClaimEvent event) {
         ClaimId id = event.claim();
         boolean leavesSomething = event instanceof Event.Granted || event instanceof Event.Settled;
@@ -302,7 +316,10 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         standsHeld(claim, isAnother ? Reply.UNKNOWN : standing, now);
     }
 
-    /** Withdraws unknown claims of these sessions, which return if the backend loses a release or withdrawal. */
+    /**
+     * Withdraws the claims of these sessions that the table has but this process does not. Such claims reappear if the
+     * backend loses a release or withdrawal.
+     */
     private void withdrawOrphans(Set<String> sessions) {
         for (ClaimId id : statusSource.claimsOf(sessions)) {
             if (at(id) == null) {
@@ -322,18 +339,21 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
         }
     }
 
-    // Tokens that fall.
+    // Detection of tokens that have decreased because the backend lost data.
 
     TokenFloor tokens() {
         return tokens;
     }
 
-    /** Records that no queued claim has been granted so far, so its token must exceed all that were seen. */
+    /** Requires the future grant of each waiting claim to exceed every revision that this client has seen so far. */
     void raiseFloors() {
         all().stream().filter(claim -> claim.phase() == Phase.WAITING).forEach(claim -> claim.floor = tokens.highest());
     }
 
-    /** The client raises the tokens of a log itself. A service needs an operator, so its error is lasting. */
+    /**
+     * Applies a claim's status, but fails the claim if it was granted with a token that is too low. On a log, the
+     * client then raises the token counter itself. On a service an operator must, so a new acquire fails permanently.
+     */
     private void standsUnlessFallen(TableClaim claim, Reply standing, long now) {
         if (standing instanceof Reply.Granted granted) {
             long revision = granted.grant().token() / FencingToken.STEP;
@@ -362,7 +382,10 @@ final class TableClaims extends ProcessClaimCoordinator<TableClaim> {
 
     // Failures.
 
-    /** Ends a request that the backend will never accept. An acquire is withdrawn, but not sent again. */
+    /**
+     * Fails a request that the backend will never accept. For an acquire, the client withdraws the claim and does not
+     * resend the request.
+     */
     void refuse(PendingRequest pending, LockException why) {
         giveUp(pending, why);
         if (pending.operation instanceof LockOperation.Acquire) {

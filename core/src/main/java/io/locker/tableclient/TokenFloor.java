@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The highest revision that this client has seen. A later grant at or below it shows that the backend lost data. */
 final class TokenFloor {
-    /** Covers the grants that other clients received after this one lost its connection. */
+    /**
+     * How far above the highest known revision to raise the counter, because other clients may have received grants
+     * that this one never saw.
+     */
     private static final long MARGIN = 1_000_000;
 
     private long highest;
@@ -33,7 +36,7 @@ final class TokenFloor {
         return List.of(new Command.RaiseTokens(Math.min(highest + MARGIN, LockTable.MAX_TOKEN_COUNTER)));
     }
 
-    /** Returns the error for a grant that must not be handed out. */
+    /** Returns the exception for a grant whose token is too low, and records a warning. */
     BackendUnavailableException reject(LockName name, long revision, boolean lasting) {
         String message = "The backend's tokens have decreased, so the grant was rejected; see \"After a loss of data\""
                 + " on the backend's page. name=" + name.value() + " revision=" + revision + " seen=" + highest;
@@ -43,7 +46,7 @@ final class TokenFloor {
                 : new BackendUnavailableException(message, null);
     }
 
-    /** Returns the latest warning for the operator once; null if there is none. */
+    /** Returns and clears the latest warning for the operator; null if there is none. */
     @Nullable
     String takeWarning() {
         String taken = warning;

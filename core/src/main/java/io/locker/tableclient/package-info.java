@@ -1,5 +1,5 @@
 /**
- * The claims of one process on a table of locks that is kept in a log or by a service, as state machines without
+ * Tracks the claims of one process in the lock table of a log or a service. The classes are state machines without
  * threads, clocks or I/O.
  */
 @NullMarked
