@@ -46,7 +46,7 @@ class ArchitectureRulesTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("canaries")
-    void theRuleRefusesTheCanary(String subject, ArchRule rule, String expected) {
+    void eachRuleDetectsAPlantedViolation(String subject, ArchRule rule, String expected) {
         assertThat(rule.evaluate(PLANTED).getFailureReport().getDetails())
                 .as(subject)
                 .anyMatch(line -> line.contains(expected));

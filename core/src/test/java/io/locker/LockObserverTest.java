@@ -78,7 +78,7 @@ class LockObserverTest {
     }
 
     @Test
-    void hearsHowLongAClaimWaitedAndHeld() throws Exception {
+    void isNotifiedOfWaitAndHoldTimes() throws Exception {
         Hold first = lock.acquire(as("a"));
         hears("a granted 0");
         Ticket second = lock.takeTicket(as("b"));
@@ -89,7 +89,7 @@ class LockObserverTest {
     }
 
     @Test
-    void hearsOfAHandOverInsideTheProcess() throws Exception {
+    void isNotifiedOfAHandOverInsideTheProcess() throws Exception {
         Hold first = lock.acquire(as("a"));
         Thread second = new Thread(new FutureTask<>(() -> lock.acquire(as("b")).release()));
         second.start();
@@ -102,7 +102,7 @@ class LockObserverTest {
     }
 
     @Test
-    void hearsWhyAClaimWasNotGranted() throws Exception {
+    void isToldWhyAClaimWasNotGranted() throws Exception {
         Hold hold = lock.acquire(as("a"));
         assertThat(lock.tryAcquire(as("b"))).isEmpty();
         lock.takeTicket(as("c")).close();
@@ -117,7 +117,7 @@ class LockObserverTest {
     }
 
     @Test
-    void hearsOneEndOfEachHold() throws Exception {
+    void isNotifiedOnceOfTheEndOfEachHold() throws Exception {
         Hold broken = lock.acquire(as("a"));
         lock.breakHolds("test");
         broken.close();
@@ -130,7 +130,7 @@ class LockObserverTest {
 
     @Test
     @Tag("slow")
-    void aStuckObserverMissesWholeClaimsAndHoldsNobodyUp() throws Exception {
+    void aStuckObserverMissesClaimsButBlocksNoCaller() throws Exception {
         CompletableFuture<Boolean> goOn = new CompletableFuture<>();
         AtomicInteger claims = new AtomicInteger();
         locker.addObserver((template, mode) -> {

@@ -30,7 +30,7 @@ final class BackendUnavailableExceptionTest {
     }
 
     @Test
-    void aLastingFailureIsNotTransient() {
+    void aPermanentFailureIsNotTransient() {
         assertThat(BackendUnavailableException.lasting("a", null).mayPass()).isFalse();
         assertThat(mayPass(BackendUnavailableException.lasting("a", null))).isFalse();
         assertThat(mayPass(new NotPermittedException("a", null))).isFalse();

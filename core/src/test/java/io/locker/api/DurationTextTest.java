@@ -25,12 +25,12 @@ class DurationTextTest {
         "PT50H, 2 d 2 h",
         "-PT1.5S, -1.5 s"
     })
-    void readsAsPeopleWriteIt(Duration duration, String text) {
+    void aDurationIsFormattedReadably(Duration duration, String text) {
         assertThat(DurationText.of(duration)).isEqualTo(text);
     }
 
     @Test
-    void hasNoBounds() {
+    void extremeDurationsAreFormatted() {
         assertThat(DurationText.of(Duration.ofSeconds(Long.MAX_VALUE))).startsWith("106751991167300 d");
         assertThat(DurationText.of(Duration.ofSeconds(Long.MIN_VALUE))).isNotEmpty();
     }

@@ -19,7 +19,7 @@ class FencingTokenTest {
     }
 
     @Test
-    void aHandOverIsGreaterThanTheOneBefore() {
+    void eachHandOverGetsAGreaterToken() {
         FencingToken first = FencingToken.ofRevision(7);
         FencingToken second = first.next().orElseThrow();
 
@@ -29,7 +29,7 @@ class FencingTokenTest {
     }
 
     @Test
-    void theLastHandOverIsBelowTheNextRevision() {
+    void theLastTokenOfARevisionIsBelowTheFirstOfTheNext() {
         FencingToken last = new FencingToken(8 * 1024 - 1);
 
         assertThat(last.handOver()).isEqualTo(1023);

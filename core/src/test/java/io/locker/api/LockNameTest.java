@@ -46,7 +46,7 @@ class LockNameTest {
                     "`a\tb`|A lock name must not contain control characters. index=1 character=U+0009",
                     "`a\u0085b`|A lock name must not contain control characters. index=1 character=U+0085",
                 })
-        void withOneClearSentence(String text, String message) {
+        void anInvalidNameIsRefusedWithAClearMessage(String text, String message) {
             assertRefused(text, message);
         }
 
@@ -62,12 +62,12 @@ class LockNameTest {
         }
 
         @Test
-        void oneCharacterTooMany() {
+        void aNameOneCharacterTooLongIsRefused() {
             assertRefused("x".repeat(256), "A lock name must have at most 255 characters. characters=256");
         }
 
         @Test
-        void oneByteTooMany() {
+        void aNameOneByteTooLongIsRefused() {
             assertThat(new LockName("é".repeat(255)).value()).hasSize(255);
             assertRefused("名".repeat(171), "A lock name must have at most 512 bytes in UTF-8. bytes=513");
         }

@@ -97,7 +97,7 @@ final class HangingRequestTest {
     }
 
     @Test
-    void anUnsentAcquireEndsOneRequestTimeoutAfterItsTime() throws Exception {
+    void anUnsentAcquireFailsOneRequestTimeoutAfterItsWaitLimit() throws Exception {
         occupyAllThreads();
         CompletableFuture<Hold> late = locker.lock("a").acquireAsync(AcquireOptions.within(Duration.ofSeconds(1)));
 
@@ -110,7 +110,7 @@ final class HangingRequestTest {
     }
 
     @Test
-    void anUnsentAcquireWaitsOnWhileTheStoreAnswersOthers() throws Exception {
+    void anUnsentAcquireKeepsWaitingWhileTheStoreAnswersOthers() throws Exception {
         occupyAllThreads();
         CompletableFuture<Hold> late = locker.lock("a").acquireAsync(AcquireOptions.within(Duration.ofSeconds(1)));
         time.advance(Duration.ofSeconds(1));
@@ -161,7 +161,7 @@ final class HangingRequestTest {
     }
 
     @Test
-    void callbacksGoOnWhileATimeoutIsExplained() throws Exception {
+    void callbacksRunWhileATimeoutExceptionIsBeingBuilt() throws Exception {
         ClientThreads threads = new ClientThreads();
         CompletableFuture<Hold> promise = new CompletableFuture<>();
         CompletableFuture<RuntimeException> explanation = new CompletableFuture<>();

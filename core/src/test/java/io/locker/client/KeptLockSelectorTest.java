@@ -130,7 +130,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void drawsTheNextRevisionBeforeAnAcquireNeedsIt() throws Exception {
+    void getsANewRevisionInAdvanceWhenItsTokensRunOut() throws Exception {
         Hold hold = borrow();
         long spent = hold.token().revision();
         while (hold.token().handOver() < FencingToken.STEP - 1) {
@@ -147,7 +147,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void everyWayToAskRecallsAnUnusedLock() throws Exception {
+    void everyKindOfAcquireGetsALockThatAnotherClientKeeps() throws Exception {
         List<Callable<Hold>> ways = List.of(
                 () -> other.acquire(),
                 () -> other.tryAcquire().orElseThrow(),
@@ -180,7 +180,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void aTryDoesNotWaitForAHoldThatOutlastedItsPeriod() throws Exception {
+    void aTryDoesNotWaitForAHoldThatOutlastedTheKeepingPeriod() throws Exception {
         Hold hold = borrow();
         time.advance(ofNanos(2 * KeptGrant.LONGEST));
 
@@ -190,7 +190,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void aReaderThatTriesJoinsTheRecallOfAnother() throws Exception {
+    void aSharedTryWaitsWithAnotherReaderForAKeptLock() throws Exception {
         Hold hold = borrow();
         CompletableFuture<Hold> first = other.shared().acquireAsync();
         await(() -> other.inspect().waiters().size() == 1);
@@ -311,7 +311,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void endsAPeriodAlthoughTheLockIsNeverIdle() throws Exception {
+    void keepsAGrantForALimitedTimeEvenIfTheLockIsNeverIdle() throws Exception {
         Hold first = borrow();
         first.close();
 
@@ -369,7 +369,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void reportsALossToTheBorrowerWithItsOwnToken() throws Exception {
+    void reportsALossOnlyToTheCurrentHoldAndWithItsToken() throws Exception {
         Hold earlier = borrow();
         CompletableFuture<Loss> never = earlier.lost();
         earlier.close();
@@ -410,7 +410,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void aDowngradeKeepsTheBorrowedToken() throws Exception {
+    void aDowngradeOfAKeptLockKeepsTheHoldsToken() throws Exception {
         Hold hold = borrow();
 
         try (Hold reader = hold.downgrade(LockMode.SHARED)) {
@@ -433,7 +433,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void observersHearOfEachHold() throws Exception {
+    void observersAreNotifiedOfEachHold() throws Exception {
         BlockingQueue<String> events = new LinkedBlockingQueue<>();
         keeper.addObserver((template, mode) -> new ClaimObserver() {
             @Override

@@ -27,7 +27,7 @@ final class BreakByTokenTest {
     private final AtomicBoolean changedHands = new AtomicBoolean();
 
     @Test
-    void onAStore() {
+    void onlyTheHoldWithTheTokenIsBrokenOnAStore() {
         ObservedStore store = new ObservedStore(TimeSource.system());
         try (Locker holder = Locker.open(store.address, OPTIONS);
                 Locker admin = Locker.using(store.backend(), OPTIONS)) {
@@ -37,7 +37,7 @@ final class BreakByTokenTest {
     }
 
     @Test
-    void onALog() {
+    void onlyTheHoldWithTheTokenIsBrokenOnALog() {
         MemoryLog log = new MemoryLog(TimeSource.system());
         LogBackend backend = log.open();
         try (Locker holder = Locker.using(log.open(), OPTIONS);

@@ -26,7 +26,7 @@ class ClientThreadsTest {
     }
 
     @Test
-    void aTaskThatIsTakenJustBeforeTheEndStillRuns() throws Exception {
+    void aTaskAcceptedJustBeforeShutdownStillRuns() throws Exception {
         assertThat(ClientThreads.execute(pool, () -> {})).isFalse();
 
         assertThat(queuedTaskRan.get(1, TimeUnit.MINUTES)).isTrue();

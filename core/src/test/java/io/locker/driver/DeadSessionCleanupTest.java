@@ -69,7 +69,7 @@ final class DeadSessionCleanupTest {
     }
 
     @Test
-    void amongManyLivingClientsEachReadsAFewLocks() {
+    void aClientReadsOnlyAFewLocksIfAllSessionsAreAlive() {
         assertThat(clearPage()).isFalse();
         assertThat(read).hasSize(8);
     }

@@ -96,7 +96,7 @@ final class NewNamesTest {
     }
 
     @Test
-    void aCycleTakesTwoRequestsOnTheCallingThread() throws InterruptedException {
+    void anAcquireAndReleaseTakeTwoRequestsOnTheCallingThread() throws InterruptedException {
         cycles(locker, 1, AcquireOptions.defaults());
         List<String> requests = new CopyOnWriteArrayList<>();
         Thread caller = Thread.currentThread();
@@ -126,7 +126,7 @@ final class NewNamesTest {
 
     @Test
     @Timeout(60)
-    void aCycleTakesNoMutexOfTheWholeClient() throws Exception {
+    void anAcquireAndReleaseTakeNoClientWideMutex() throws Exception {
         cycles(locker, NAMES, AcquireOptions.defaults());
         DocumentCache cache = new DocumentCache(bytes -> "0", 0);
         List<ReentrantLock> mutexes = new ArrayList<>();
@@ -170,7 +170,7 @@ final class NewNamesTest {
     }
 
     @Test
-    void aCycleAllocatesLittle() throws InterruptedException {
+    void anAcquireAndReleaseAllocateLittle() throws InterruptedException {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         try (Locker plain = Locker.open(store.address, LockerOptions.defaults().withLease(Duration.ofDays(2)))) {
             cycles(plain, NAMES, AcquireOptions.defaults()); // loads the classes

@@ -28,7 +28,7 @@ final class RecentLocksTest {
     }
 
     @Test
-    void theLatestLocksStayHoweverManyTheyAre() {
+    void recentlyUsedLocksAreKeptEvenBeyondTheLimit() {
         IntStream.range(0, 1_000).forEach(i -> recent.add(job(i), i));
 
         assertThat(recent.trim(400)).isTrue();

@@ -78,7 +78,7 @@ class ElectionTest {
     }
 
     @Test
-    void aLostLeadIsInterruptedByADedicatedThread() throws Exception {
+    void aDedicatedThreadInterruptsALeaderThatLostItsLock() throws Exception {
         StalledChannel file = new StalledChannel();
         Candidate unused = joinAndBegin("a", leadership -> file.use());
         await("the body uses its file", file.inUse::isDone);
@@ -218,7 +218,7 @@ class ElectionTest {
     }
 
     @Test
-    void theHoldOfALeaderServesGuardsAndNothingElse() {
+    void aLeadersHoldShowsItsTokenButCannotBeModified() {
         Candidate candidate = election.join("a");
         Leadership leadership = lead(candidate);
         Hold hold = leadership.hold();

@@ -163,7 +163,7 @@ final class JobHistoryTest {
     }
 
     @Test
-    void oldExceptionsGiveWayToRunsAndStarts() {
+    void aFullHistoryDropsOldExceptionsBeforeItDropsRuns() {
         String holder = "h".repeat(160);
         Optional<String> exception = Optional.of("E".repeat(200));
         JobRun run = new JobRun(

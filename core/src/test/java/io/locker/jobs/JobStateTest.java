@@ -36,7 +36,7 @@ final class JobStateTest {
             a run as long as usual     | RUNNING   | 0 900000 50000 0 1 a;schedule 1 2;started 0 90000 2 a
             a run that hangs           | OVERDUE   | 0 900000 40000 0 1 a;schedule 1 2;started 0 90000 2 a
             """)
-    void aHistoryHasTheState(String situation, JobState state, String lines) {
+    void theStateOfAJobIsDerivedFromItsHistory(String situation, JobState state, String lines) {
         String value = "locker runs/1 job\n" + lines.replace(';', '\n');
 
         JobHistory history = JobHistory.decode(value).orElseThrow();

@@ -55,7 +55,7 @@ final class StartedTicksTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"mine", "locker ticks/1 ", "locker ticks/1 1,2", "locker ticks/1 1,2,x", "locker ticks/2 1,2,3"})
-    void anotherValueIsNoRecord(String text) {
+    void anUnrelatedValueDecodesToEmpty(String text) {
         assertThat(StartedTicks.decode(text)).isEmpty();
     }
 }

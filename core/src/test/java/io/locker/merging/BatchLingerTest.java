@@ -46,7 +46,7 @@ class BatchLingerTest {
     }
 
     @Test
-    void lastsHalfARoundAndAMillisecondAtMost() {
+    void theDelayIsHalfTheLastBatchsTimeUpToOneMillisecond() {
         round(400_000, 1);
         round(60_000_000, 1);
 

@@ -145,7 +145,7 @@ class MergePointTest {
     }
 
     @Test
-    void aBusyHolderWorksOnWhileResultsTravel() throws Exception {
+    void aBusyHolderKeepsWorkingWhileResultsAreInFlight() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> other = resultHeldUpInABusyTurn(shop);
 
@@ -156,7 +156,7 @@ class MergePointTest {
     }
 
     @Test
-    void workWhoseResultIsLostWithTheHoldComesAgain() throws Exception {
+    void workIsResubmittedIfItsResultIsLostWithTheHold() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> other = resultHeldUpInABusyTurn(shop);
 
@@ -185,7 +185,7 @@ class MergePointTest {
     }
 
     @Test
-    void anOperationThatAlwaysFailsIsSetApart() throws Exception {
+    void anOperationThatAlwaysFailsDoesNotFailTheOthers() throws Exception {
         Shop shop = new Shop();
         MergePoint<Integer, Integer> point = point(lock.client("a"), shop);
         CompletableFuture<Integer> first = point.submitAsync(1);
@@ -222,7 +222,7 @@ class MergePointTest {
     }
 
     @Test
-    void textStaysAsItIs() throws Exception {
+    void textOperationsAndResultsArriveUnchanged() throws Exception {
         MergePoint<String, String> echo = lock.client("a").mergePoint(FakeLock.NAME, MergeOptions.text(), batch -> {
             for (MergedOperation<String, String> one : batch.operations()) {
                 one.settle(one.value() + one.value());
@@ -264,7 +264,7 @@ class MergePointTest {
     }
 
     @Test
-    void aTimeoutOfAnySizeIsRefusedInASentence() {
+    void anExcessiveTimeoutIsRefusedWithAClearMessage() {
         MergePoint<Integer, Integer> point = point(lock.client("a"), Shop.open());
 
         assertThatThrownBy(() -> point.submit(1, Duration.ofSeconds(Long.MAX_VALUE)))
@@ -372,7 +372,7 @@ class MergePointTest {
     }
 
     @Test
-    void afterAnUnknownOutcomeTheOperationComesAgainWithItsId() throws Exception {
+    void anOperationWithAnUnknownOutcomeIsResubmittedWithItsId() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();

@@ -61,7 +61,7 @@ class SingleFlightTest {
     }
 
     @Test
-    void oneComputesForAll() throws Exception {
+    void oneCallerComputesTheResultForAll() throws Exception {
         List<CompletableFuture<String>> all = new ArrayList<>();
         all.add(ask(flight(lock.client("a")), this::compute));
         assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
@@ -147,7 +147,7 @@ class SingleFlightTest {
     }
 
     @Test
-    void whenTheOneThatComputesIsLostAnotherComputes() throws Exception {
+    void anotherCallerComputesIfTheFirstLosesTheLock() throws Exception {
         CompletableFuture<String> one = ask(flight(lock.client("a")), this::compute);
         assertThat(begun.await(20, TimeUnit.SECONDS)).isTrue();
         CompletableFuture<String> other = ask(flight(lock.client("b")), () -> "computed by b");

@@ -57,7 +57,7 @@ class CarriedRecordTest {
     }
 
     @Test
-    void aGrantWithoutTheInboxIsTakenBeforeTheRead() {
+    void aWakeUpWithoutTheInboxDeliversTheGrantAndCausesARead() {
         assertThat(wake(heldBy(OWN, 7, 200), false)).isTrue();
 
         assertThat(client.updates()).singleElement().isInstanceOf(ClaimUpdate.Granted.class);
@@ -89,14 +89,14 @@ class CarriedRecordTest {
     }
 
     @Test
-    void anInboxThatNeverFollowsIsRead() {
+    void theClientReadsTheRecordIfTheInboxNeverArrives() {
         takeGrantBeforeInbox();
 
         assertThat(client.next(client.due(NOW))).isInstanceOf(BackendRequest.Read.class);
     }
 
     @Test
-    void aGapEndsTheWaitForTheInbox() {
+    void aWakeUpWithoutARecordEndsTheWaitForTheInbox() {
         takeGrantBeforeInbox();
         client.wake(OWN.session(), NOW);
 
@@ -114,7 +114,7 @@ class CarriedRecordTest {
     }
 
     @Test
-    void aDocumentThatCannotBeTakenAheadOfItsInboxCausesNoRead() {
+    void anUnusableDocumentThatPrecedesItsInboxCausesNoRead() {
         assertThat(wakeBeforeInbox(heldBy(OTHER, 7, 200))).isFalse();
 
         assertThat(client.next(NOW)).isNull();
@@ -136,7 +136,7 @@ class CarriedRecordTest {
     }
 
     @Test
-    void aRecordAfterAGapIsIgnored() {
+    void aRecordIsIgnoredAfterAWakeUpThatCarriedNone() {
         client.wake(OWN.session(), NOW);
 
         assertReads(heldBy(OWN, 7, 200), true);

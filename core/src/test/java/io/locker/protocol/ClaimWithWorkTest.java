@@ -269,7 +269,7 @@ class ClaimWithWorkTest {
         }
 
         @Test
-        void knowsWhatWaitsWithItsGrant() {
+        void learnsOfWaitingWorkWithItsGrant() {
             a.acquires(HOLDER, "");
             a.runs();
             b.acquires(WAITER, "add 2");

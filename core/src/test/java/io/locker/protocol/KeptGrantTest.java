@@ -34,7 +34,7 @@ class KeptGrantTest {
     }
 
     @Test
-    void staysEndedWhateverComesLate() {
+    void aLateReleaseOrGrantDoesNotReviveAnEndedKeptGrant() {
         period.take(1, FAR);
         assertThat(period.end()).isEqualTo(KeptGrant.Phase.IN_USE);
 

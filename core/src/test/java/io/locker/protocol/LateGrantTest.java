@@ -46,7 +46,7 @@ final class LateGrantTest {
     }
 
     @Test
-    void aGrantThatRefusesTheWithdrawalGoesToTheCaller() {
+    void aGrantThatPrecedesTheWithdrawalGoesToTheCaller() {
         answer(BackendRequest.Write.class, swap(false, record(7, OWN)));
 
         assertThat(client.updates()).singleElement().isInstanceOf(ClaimUpdate.Granted.class);

@@ -144,7 +144,7 @@ class StoreLockClientTest {
     class ATicket {
 
         @Test
-        void isToldItsNumberWhenADocumentHasIt() {
+        void getsItsNumberOnceItsClaimIsInTheDocument() {
             isRefusedAndPosts(record(5, OTHER));
             assertThat(lockClient.updates()).isEmpty();
 
@@ -273,7 +273,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void hearsWhyThereIsNoAnswer() {
+        void failsIfTheRequestInFlightFails() {
             wants(OWN, LockOperation.WaitMode.QUEUE);
             asks();
             timeIsUp();
@@ -322,7 +322,7 @@ class StoreLockClientTest {
                 StoreLockSettings.of(1_000_000_000L, LIMITS).handOvers();
 
         @Test
-        void goesOnWithoutARequestWhileNobodyElseWaits() {
+        void handsOverWithoutARequestWhileNoOtherClientWaits() {
             holds(record(5, OWN));
             now += MOST.moment();
             joins(SECOND);
@@ -333,7 +333,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void goesOnForAMomentAfterOthersBeganToWait() {
+        void handsOverForAShortTimeAfterOtherClientsBeganToWait() {
             holds(record(5, OWN, OTHER));
             now += MOST.moment() - 1;
             joins(SECOND);
@@ -344,7 +344,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void letsOthersHaveTheirTurnAfterThat() {
+        void yieldsToOtherClientsAfterAShortTime() {
             holds(record(5, OWN, OTHER));
             now += MOST.moment();
             joins(SECOND);
@@ -438,7 +438,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void thatFailedAndMayHaveBeenDoneIsGivenUp() {
+        void anUpgradeWithAnUnknownOutcomeIsWithdrawn() {
             Claim reader = Claim.of(OTHER, Demand.of(LockMode.SHARED), ClaimOrigin.NONE);
             lockClient.want(new LockOperation.Acquire(updater, LockOperation.WaitMode.QUEUE), now);
             asks();

@@ -21,7 +21,7 @@ final class TokenFloorTest {
     }
 
     @Test
-    void otherwiseTheLatestTenThousandLocksKeepTheirOwn() {
+    void withPerLockRevisionsTheLatestTenThousandLocksAreTracked() {
         TokenFloor floor = new TokenFloor(false);
         for (int i = 1; i <= 30_000; i++) {
             floor.raise(job(i), i);

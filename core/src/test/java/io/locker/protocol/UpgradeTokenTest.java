@@ -39,7 +39,7 @@ class UpgradeTokenTest {
     }
 
     @Test
-    void anUpgradeWithAFallenTokenLosesTheHold() {
+    void anUpgradeWhoseTokenHasDecreasedLosesTheHold() {
         applyWrite(4);
 
         assertThat(client.updates()).last().isInstanceOf(ClaimUpdate.Lost.class);

@@ -65,7 +65,7 @@ final class LogEntryCodecTest {
     }
 
     @Test
-    void anotherVersionIsNamed() {
+    void anUnknownVersionIsNamedInTheError() {
         assertThatThrownBy(() -> LogEntryCodec.decode("locker-log 2 w 1\nbeat s1"))
                 .isInstanceOf(UnreadableDataException.class)
                 .hasMessageContaining("version=2")

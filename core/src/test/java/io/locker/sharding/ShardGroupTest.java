@@ -183,7 +183,7 @@ class ShardGroupTest {
     }
 
     @Test
-    void aMemberThatBreaksKeepsOnlyItsWorkingShards() {
+    void aMemberThatCannotStartNewShardsKeepsItsRunningOnes() {
         ShardMember first = group.join("a", listener);
         ShardMember second = joinSecond();
         ShardMember third = scene.client().shards("feed", SHARDS).join("c", new Recorder());
@@ -235,7 +235,7 @@ class ShardGroupTest {
     }
 
     @Test
-    void theRunsOfACrashingMemberTakeOnlyOneQuota() {
+    void aMemberThatCrashesRepeatedlyCountsOnlyOnce() {
         ShardMember healthy = owning(SHARDS, group.join("a", listener));
         for (int run = 0; run < 3; run++) {
             AtomicBoolean crashed = new AtomicBoolean();

@@ -52,7 +52,7 @@ class HostPortTest {
     }
 
     @Test
-    void anotherPortOfTheSameHostIsANumber() {
+    void aReplacementPortMustBeANumber() {
         HostPort one = new HostPort("::1", 80);
         assertThat(one.at("81")).contains(new HostPort("::1", 81));
         assertThat(one.at("")).isEmpty();

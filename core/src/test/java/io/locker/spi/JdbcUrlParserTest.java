@@ -67,7 +67,7 @@ final class JdbcUrlParserTest {
     }
 
     @Test
-    void aUrlOfMysqlKeepsItsBackend() {
+    void aMysqlJdbcUrlSelectsTheMysqlBackend() {
         assertThat(BackendUri.parse("jdbc:mysql://db/a").scheme()).isEqualTo("mysql");
     }
 }

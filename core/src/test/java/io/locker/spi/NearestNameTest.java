@@ -12,7 +12,7 @@ final class NearestNameTest {
 
     @ParameterizedTest
     @CsvSource({"--wiat,--wait", "--NO_WAIT,--no-wait", "-ttl,--ttl", "--share,--shared", "--sahredd,--shared"})
-    void aTypoNamesWhatWasMeant(String typed, String meant) {
+    void aTypoGetsASuggestion(String typed, String meant) {
         assertThat(NearestName.hint(typed, KNOWN)).isEqualTo(" nearest=" + meant);
     }
 
@@ -24,7 +24,7 @@ final class NearestNameTest {
 
     @ParameterizedTest
     @CsvSource({"cacert,ca", "ca-cert-file,ca", "certFile,cert", "key_path,key", "certs,cert", "token-file,tokenFile"})
-    void theSpellingOfAnotherToolNamesTheSameFile(String typed, String meant) {
+    void anotherToolsParameterNameGetsASuggestion(String typed, String meant) {
         assertThat(NearestName.hint(typed, List.of("ca", "cert", "key", "token", "tokenFile")))
                 .isEqualTo(" nearest=" + meant);
     }

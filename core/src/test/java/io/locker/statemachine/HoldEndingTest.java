@@ -39,7 +39,7 @@ class HoldEndingTest {
     class DeadSession {
 
         @Test
-        void takesItsClaimsAndHoldsAlong() {
+        void losesItsClaimsAndHolds() {
             lock.acquire(exclusive("a1"));
             lock.acquire(exclusive("a2"));
             lock.acquire(exclusive("b1"));
@@ -52,7 +52,7 @@ class HoldEndingTest {
         }
 
         @Test
-        void isNotGrantedWhatItDropsInTheSameStep() {
+        void itsWaitingClaimIsNotGrantedWhenItsHoldEnds() {
             lock.acquire(exclusive("a1"));
             lock.acquire(exclusive("a2"));
             lock.dropSession("a");
@@ -62,7 +62,7 @@ class HoldEndingTest {
         }
 
         @Test
-        void doesNotBecomeExclusive() {
+        void itsWaitingUpgradeIsCancelled() {
             lock.acquire(shared("b1"));
             lock.acquire(update("a1"));
             lock.convert("a1", LockMode.EXCLUSIVE);

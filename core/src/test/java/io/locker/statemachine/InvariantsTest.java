@@ -123,7 +123,7 @@ class InvariantsTest {
         }
 
         @Test
-        void aForgottenHeadOfTheQueue() {
+        void aGrantableWaiterAtTheHeadOfTheQueue() {
             lock.acquire(exclusive("a1"), context);
             lock.acquire(exclusive("b1"), context);
             lock.leave(id("a1"));
@@ -131,7 +131,7 @@ class InvariantsTest {
         }
 
         @Test
-        void aForgottenUpgrade() {
+        void aGrantableUpgradeThatStillWaits() {
             lock.acquire(update("a1"), context);
             lock.acquire(shared("b1"), context);
             lock.convert(id("a1"), LockMode.EXCLUSIVE, context);

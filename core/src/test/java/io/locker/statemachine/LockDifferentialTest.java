@@ -27,7 +27,7 @@ class LockDifferentialTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void aMistakeIsFound(NaiveLock.Bug bug) {
+    void aPlantedBugIsFound(NaiveLock.Bug bug) {
         assertThat(SeededTestRunner.firstFailure(500, random -> run(random, bug)))
                 .isPositive();
     }

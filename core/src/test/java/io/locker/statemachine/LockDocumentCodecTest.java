@@ -291,7 +291,7 @@ class LockDocumentCodecTest {
         }
 
         @Test
-        void areFoldedLikeTheirOperations() {
+        void haveTheSameEffectAsTheirOperations() {
             OperationContext fold = OperationContext.atStore(NOW, StateMachineLimits.defaults());
             lock.applyRequest(InboxRequest.claim(exclusive("a1")), fold);
             lock.applyRequest(InboxRequest.claim(exclusive("b1")), fold);

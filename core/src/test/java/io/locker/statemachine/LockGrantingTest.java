@@ -51,7 +51,7 @@ class LockGrantingTest {
         }
 
         @Test
-        void canBeUsedAsSomethingElse() {
+        void canChangeFromASemaphoreToAnExclusiveLock() {
             lock.acquire(permits("a1", 1, 3));
             lock.release("a1");
 
@@ -197,7 +197,7 @@ class LockGrantingTest {
     class Refused {
 
         @Test
-        void anotherKindOfUse() {
+        void aClaimForAnotherKindOfLockIsRefused() {
             lock.acquire(exclusive("a1"));
 
             assertThat(lock.acquire(permits("b1", 1, 3)))
@@ -208,7 +208,7 @@ class LockGrantingTest {
         }
 
         @Test
-        void severalLocksAtOnceOnAStore() {
+        void aClaimForSeveralLocksIsRefusedOnAStore() {
             Claim claim = exclusive("a1").withTogether(List.of(new LockName("other")));
 
             assertThat(lock.acquire(claim))
@@ -219,7 +219,7 @@ class LockGrantingTest {
         }
 
         @Test
-        void oneWaiterTooMany() {
+        void aWaiterBeyondTheLimitIsRefused() {
             StoredLockFixture small =
                     new StoredLockFixture(StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(1, 10)));
             small.acquire(exclusive("a1"));
@@ -230,7 +230,7 @@ class LockGrantingTest {
         }
 
         @Test
-        void oneClaimTooMany() {
+        void aClaimBeyondTheLimitIsRefused() {
             StoredLockFixture small =
                     new StoredLockFixture(StateMachineLimits.defaults().with(new StateMachineLimits.LockLimits(10, 2)));
             small.acquire(shared("a1"));
@@ -242,7 +242,7 @@ class LockGrantingTest {
         }
 
         @Test
-        void aTextTooLong() {
+        void anOverlongTextIsRefused() {
             StoredLockFixture small = new StoredLockFixture(
                     StateMachineLimits.defaults().with(new StateMachineLimits.SizeLimits(3, 2, 1)));
 

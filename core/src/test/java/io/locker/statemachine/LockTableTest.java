@@ -140,7 +140,7 @@ class LockTableTest {
         }
 
         @Test
-        void converts() {
+        void upgradesAHoldWhenTheLastReaderLeaves() {
             table.acquire("x", update("a1"));
             table.acquire("x", shared("b1"));
 
@@ -262,7 +262,7 @@ class LockTableTest {
     class Limits {
 
         @Test
-        void ofLocksGiveAReply() {
+        void aLockBeyondTheLimitIsRefused() {
             LockTableFixture small = new LockTableFixture(
                     StateMachineLimits.defaults().with(new StateMachineLimits.TableLimits(2, 1, 10)));
             small.open("a", "b", "c");
@@ -274,7 +274,7 @@ class LockTableTest {
         }
 
         @Test
-        void ofSessionsGiveAReply() {
+        void aSessionBeyondTheLimitIsRefused() {
             LockTableFixture small = new LockTableFixture(
                     StateMachineLimits.defaults().with(new StateMachineLimits.TableLimits(1, 1, 10)));
             small.open("a");
@@ -285,7 +285,7 @@ class LockTableTest {
         }
 
         @Test
-        void ofClaimsGiveAReply() {
+        void aClaimBeyondTheLimitIsRefused() {
             LockTableFixture small = new LockTableFixture(
                     StateMachineLimits.defaults().with(new StateMachineLimits.SessionLimits(1, 10)));
             small.open("a");
@@ -299,7 +299,7 @@ class LockTableTest {
         }
 
         @Test
-        void ofNamesGiveAReply() {
+        void aClaimWithTooManyNamesIsRefused() {
             LockTableFixture small = new LockTableFixture(
                     StateMachineLimits.defaults().with(new StateMachineLimits.SizeLimits(9, 9, 2)));
             small.open("a");

@@ -122,7 +122,7 @@ class ModeConversionTest {
         }
 
         @Test
-        void isTriedWithoutBotheringTheReaders() {
+        void aFailedTryDoesNotAffectTheReaders() {
             lock.acquire(update("a1"));
             lock.acquire(shared("b1"));
 
@@ -177,7 +177,7 @@ class ModeConversionTest {
     class Refused {
 
         @Test
-        void aReaderThatWantsMore() {
+        void aSharedHoldCannotBeUpgraded() {
             lock.acquire(shared("a1"));
 
             assertThat(lock.convert("a1", EXCLUSIVE))
@@ -187,7 +187,7 @@ class ModeConversionTest {
         }
 
         @Test
-        void aSemaphore() {
+        void aSemaphoreHoldCannotChangeItsMode() {
             lock.acquire(permits("a1", 1, 2));
 
             assertThat(lock.convert("a1", SHARED))
@@ -195,7 +195,7 @@ class ModeConversionTest {
         }
 
         @Test
-        void aClaimThatHoldsNothing() {
+        void aClaimWithoutAHoldCannotChangeItsMode() {
             lock.acquire(exclusive("a1"));
             lock.acquire(update("b1"));
 

@@ -87,7 +87,7 @@ class MultiLockClaimTest {
     }
 
     @Test
-    void crossedClaimsAreGrantedOneAfterTheOther() {
+    void claimsThatListLocksInOppositeOrderAreGrantedInTurn() {
         table.acquireAll(exclusive("a1"), "x", "y");
         table.acquireAll(exclusive("b1"), "y", "x");
         table.acquireAll(exclusive("c1"), "x", "y");
@@ -150,7 +150,7 @@ class MultiLockClaimTest {
     }
 
     @Test
-    void aRefusalInOneLockEntersNone() {
+    void aClaimThatOneLockRefusesJoinsNoQueue() {
         table.acquire("y", ClaimFixtures.permits("a1", 1, 2));
 
         assertThat(table.acquireAll(exclusive("b1"), "x", "y"))

@@ -109,7 +109,7 @@ class OpenSessionsTest {
         }
 
         @Test
-        void isVoidInALaterTerm() {
+        void hasNoEffectInALaterTerm() {
             table.open("a");
             table.apply(new Command.NewTerm(1));
 

@@ -22,7 +22,7 @@ class RandomTableTest {
     }
 
     @Test
-    void aTableThatFindsNoDeadlocksIsFoundOut() {
+    void theTestCatchesATableThatMissesDeadlocks() {
         assertThat(SeededTestRunner.firstFailure(50, random -> new RandomTableRun(random, 0, new TreeMap<>()).run(150)))
                 .isPositive();
     }

@@ -28,7 +28,7 @@ final class RefusalMessagesTest {
             The table has too many locks. limit=3   | The table has too many locks. limit=3
             A refusal of a later release.           | A refusal of a later release.
             """)
-    void aMessageKeepsTheFieldsAndAnUnknownSentence(String detail, String message) {
+    void rewordingKeepsTheFieldsAndAnyUnknownText(String detail, String message) {
         assertThat(RefusalMessages.of(new Reply.Refused(Reply.Refusal.LIMIT_REACHED, detail)))
                 .isEqualTo(message);
     }

@@ -20,7 +20,7 @@ class SemaphoreTest {
     }
 
     @Test
-    void aBigDemandAtTheHeadIsNotOvertaken() {
+    void aClaimForManyPermitsAtTheHeadIsNotOvertaken() {
         lock.acquire(permits("a1", 2, 3));
         lock.acquire(permits("b1", 3, 3));
 
@@ -60,7 +60,7 @@ class SemaphoreTest {
     }
 
     @Test
-    void hasNoDemandsThatCanNeverBeMet() {
+    void aRequestForPermitsThatCanNeverBeMetIsInvalid() {
         assertThatThrownBy(() -> Demand.permits(4, 3))
                 .hasMessage("The number of permits must be between 1 and the limit. permits=4 limit=3");
         assertThatThrownBy(() -> Demand.permits(0, 3)).isInstanceOf(IllegalArgumentException.class);

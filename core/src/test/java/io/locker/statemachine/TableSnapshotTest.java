@@ -116,7 +116,7 @@ class TableSnapshotTest {
         }
 
         @Test
-        void saysWhatTheTableSaysThatWasRead() {
+        void readingReportsTheLinesOfTheRestoredTable() {
             fill();
             List<String> said = new ArrayList<>();
             LockTable read = TableSnapshot.read(table.snapshot().iterator(), StateMachineLimits.defaults(), said::add);

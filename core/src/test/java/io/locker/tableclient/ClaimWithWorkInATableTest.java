@@ -144,7 +144,7 @@ final class ClaimWithWorkInATableTest {
         }
 
         @Test
-        void aPlaceThatTheLogHasLostIsNotTakenAgain() {
+        void aClaimWhosePlaceTheLogHasLostIsNotQueuedAgain() {
             bWaits();
             log.entries.subList(log.entries.size() - 1, log.entries.size()).clear();
             log.epoch = 1;
@@ -225,7 +225,7 @@ final class ClaimWithWorkInATableTest {
         }
 
         @Test
-        void aResultGoesAlthoughTheWithdrawalOvertookItsClaim() {
+        void aResultIsRemovedEvenIfTheWithdrawalOvertookItsAcquire() {
             BackendUnavailableException later = new BackendUnavailableException("Not now.", null);
             a.open("a1");
             b.open("b1");
@@ -306,7 +306,7 @@ final class ClaimWithWorkInATableTest {
         }
 
         @Test
-        void aPlaceThatIsGoneIsNotTakenAgain() {
+        void aClaimThatLostItsPlaceIsNotQueuedAgain() {
             bWaits();
             b.disconnect();
             service.forget("a1", "b1");

@@ -83,7 +83,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void anEmptyEntryAlsoReportsChangesThatAreDue() {
+        void anEmptyEntryEndsAMinimumHoldTimeThatHasPassed() {
             open();
             ClaimId lingering = a.acquire("a1");
             log.settle();
@@ -207,7 +207,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void areTakenByOneAndComparedByAll() {
+        void areSavedByOneParticipantAndVerifiedByAll() {
             open();
             manyEntries();
 
@@ -251,7 +251,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void takeNoMoreSpaceTheLongerTheLogIs() {
+        void doNotGrowWithTheLengthOfTheLog() {
             open();
             takeAndRelease(50);
             int early = Objects.requireNonNull(log.newest).text().length();

@@ -61,7 +61,7 @@ final class LogRecoveryTest {
     }
 
     @Test
-    void aLastingRefusalIsNotRepeatedUntilTheNextRequest() {
+    void aPermanentFailureIsNotRetriedUntilTheNextRequest() {
         client.rejection = BackendUnavailableException.lasting("The password is wrong.", null);
         client.open("a1");
         log.pass(Duration.ofSeconds(20));

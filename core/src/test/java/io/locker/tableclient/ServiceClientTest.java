@@ -240,7 +240,7 @@ final class ServiceClientTest {
     class Connections {
 
         @Test
-        void areNotOpenedForNothing() {
+        void areNotOpenedUntilTheyAreNeeded() {
             service.pass(Duration.ofSeconds(1));
 
             assertThat(a.connects).isEmpty();
@@ -309,7 +309,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void bringNoAnswersOfEarlierConnections() {
+        void responsesToCallsOfEarlierConnectionsAreIgnored() {
             open();
             a.deaf = true;
             ClaimId claim = a.acquire("a1");

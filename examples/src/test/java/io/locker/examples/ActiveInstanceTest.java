@@ -27,7 +27,7 @@ class ActiveInstanceTest {
     }
 
     @Test
-    void theLeaderWorksAndIsFound() {
+    void theLeaderDoesTheWorkAndObserversFindIt() {
         BlockingQueue<String> invoices = new LinkedBlockingQueue<>(List.of("1", "2"));
         List<String> sent = new CopyOnWriteArrayList<>();
         List<String> found = new CopyOnWriteArrayList<>();

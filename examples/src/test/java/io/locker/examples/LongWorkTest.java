@@ -45,7 +45,7 @@ class LongWorkTest {
     }
 
     @Test
-    void allStepsAreDoneInTimeOrNotDone() {
+    void workInStepsFailsIfTheLockIsLost() {
         assertThatThrownBy(() -> LongWork.inSteps(lock, List.of(mine::close))).isInstanceOf(LockLostException.class);
     }
 
@@ -58,7 +58,7 @@ class LongWorkTest {
     }
 
     @Test
-    void theHolderHearsOfLossAndOfThoseWhoWait() throws Exception {
+    void theHolderIsNotifiedOfALossAndOfWaiters() throws Exception {
         AtomicBoolean stop = new AtomicBoolean();
         AtomicBoolean hurry = new AtomicBoolean();
         Hold hold = lock.acquire();

@@ -35,7 +35,7 @@ class WaysToWaitTest {
     }
 
     @Test
-    void aHeldLockIsLeftAlone() throws Exception {
+    void theWorkIsSkippedIfTheLockIsHeld() throws Exception {
         try (Hold hold = theirs.acquire()) {
             assertThat(WaysToWait.onlyIfFree(mine, () -> {
                         throw new AssertionError("The work must not be done. holder=" + hold);

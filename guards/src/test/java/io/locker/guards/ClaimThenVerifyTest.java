@@ -124,7 +124,7 @@ class ClaimThenVerifyTest {
     }
 
     @Test
-    void aGrantThatTheStoreDoesNotKnowIsNoGrant() throws Exception {
+    void aHolderCannotWriteAfterAnUnnoticedBreak() throws Exception {
         DistributedLock lock = lockOfADeafClient();
         Hold hold = lock.acquire();
         lockOfADeafClient().breakHolds("the test");
@@ -232,7 +232,7 @@ class ClaimThenVerifyTest {
     /** At each step of the early holder the lock passes on, and the next one claims and writes. */
     @Test
     @DetectsKnownFault({"A2", "A10"})
-    void overtakenAtAnyMomentTheWriterIsSafe() throws Exception {
+    void aWriterThatLosesTheLockAtAnyStepCannotWrite() throws Exception {
         for (String moment : new String[] {"before the claim", "after the claim", "before the write"}) {
             LastClaimWins fresh = new LastClaimWins();
             DistributedLock lock = lockOfADeafClient();

@@ -27,7 +27,7 @@ class OfferTest {
     }
 
     @Test
-    void aSharedHoldAndAPermitOfferNothing() throws Exception {
+    void aSharedHoldOrAPermitCannotOfferAToken() throws Exception {
         try (Locker locker = Locker.open("memory:", LockerOptions.defaults().withLease(Duration.ofMinutes(5)));
                 Hold reader = locker.lock("a").shared().acquire();
                 Hold permit = locker.semaphore("b", 2).acquire(1)) {
@@ -55,7 +55,7 @@ class OfferTest {
     }
 
     @Test
-    void aRefusalSaysWhatIsKnown() {
+    void aRefusalReportsTheResourceAndBothTokens() {
         StaleTokenException refusal =
                 new StaleTokenException(new Offer("orders/42", new FencingToken(41)), new FencingToken(42));
 

@@ -63,7 +63,7 @@ final class SettingsCheckTest {
     }
 
     @Test
-    void refusesAPeerCertificateThatOtherNodesWould() throws IOException {
+    void refusesAPeerCertificateThatOtherNodesWouldReject() throws IOException {
         TestCertificateAuthority authority = new TestCertificateAuthority(root, "root");
         authority.issue("node", "node");
         TlsFiles right = authority.files("node", ClientAuth.REQUIRE);

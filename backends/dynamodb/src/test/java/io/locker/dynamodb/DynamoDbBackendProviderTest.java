@@ -128,7 +128,7 @@ final class DynamoDbBackendProviderTest extends HealthContract {
 
     @ParameterizedTest
     @CsvSource({"0, SOUND", "5, FINDING", "100, SOUND"})
-    void aStronglyConsistentTableIsJudgedByItsCapacity(int units, Status expected) {
+    void theCapacityOfAStronglyConsistentGlobalTableIsChecked(int units, Status expected) {
         server.next(table(REPLICAS + """
                 "MultiRegionConsistency": "STRONG",
                 "ProvisionedThroughput": {"ReadCapacityUnits": %d, "WriteCapacityUnits": %<d},
@@ -143,7 +143,7 @@ final class DynamoDbBackendProviderTest extends HealthContract {
     }
 
     @Test
-    void theServersCertificateMustBeTrustedAndNameIt(@TempDir Path folder) {
+    void theServersCertificateMustBeTrustedAndMatchItsHost(@TempDir Path folder) {
         TestCertificate certificate = TestCertificate.make(folder, "san=ip:127.0.0.1");
         TlsOptions files = new TlsOptions(null, certificate.certificate(), certificate.key());
         try (ScriptedServer secure = new ScriptedServer(files.load().context())) {

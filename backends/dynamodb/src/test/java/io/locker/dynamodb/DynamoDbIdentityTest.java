@@ -141,14 +141,14 @@ final class DynamoDbIdentityTest {
     }
 
     @Test
-    void aKeyWithoutItsSecretHasNoFallback() {
+    void anAccessKeyWithoutASecretDoesNotFallBackToOtherCredentials() {
         properties.set("aws.accessKeyId", "HALF");
 
         assertNothingIsSigned("system-properties", false);
     }
 
     @Test
-    void aProfileWithOnlySettingsIsNoIdentity() throws IOException {
+    void aProfileWithoutCredentialsIsSkipped() throws IOException {
         Files.writeString(folder.resolve("config"), "[default]\nregion=us-east-1");
 
         open().close();

@@ -152,7 +152,7 @@ final class DynamoDbRequestsTest {
                 "TransactionConflictException",
                 "ReplicatedWriteConflictException"
             })
-    void aWriteThatWasRejectedForNowIsRepeated(String code) {
+    void aTemporarilyRejectedWriteIsRetried(String code) {
         VersionedStore store = open();
         server.next(error(400, code));
 
@@ -233,7 +233,7 @@ final class DynamoDbRequestsTest {
     }
 
     @Test
-    void aMissingRightIsNotPermitted() {
+    void aMissingPermissionThrowsNotPermittedException() {
         VersionedStore store = open();
         server.next(error(400, "AccessDeniedException"));
 

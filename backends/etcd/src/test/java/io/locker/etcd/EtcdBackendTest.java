@@ -81,7 +81,7 @@ final class EtcdBackendTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 25, 26, 700})
-    void aSwapTakesAnInboxOfAnySizeOnlyIfItsIdsMatch(int size) {
+    void aSwapRemovesInboxEntriesOnlyIfTheirIdsMatch(int size) {
         List<String> ids = store.post(NAME, Collections.nCopies(size, "claim"), Set.of()).inbox().stream()
                 .map(InboxEntry::id)
                 .toList();

@@ -58,7 +58,7 @@ final class EtcdCostTest {
     }
 
     @Test
-    void aCycleOnANewNameTakesTwoRequests() throws Exception {
+    void anAcquireAndReleaseOfANewNameTakeTwoRequests() throws Exception {
         LockerOptions options = LockerOptions.defaults().withLease(LONG).withTime(new VirtualTime());
         try (TestServer server = TestServers.own(EtcdLaunchConfig.PLAIN);
                 Locker locker = Locker.using(EtcdTestStore.open(server.url(), Await.SOON), options)) {

@@ -30,7 +30,7 @@ class EtcdInboxBoundsTest {
     }
 
     @Test
-    void aLockWithoutWaitersGetsNoBound() {
+    void theInboxOfALockWithoutWaitersIsAlwaysReadInFull() {
         request(List.of());
         request(List.of());
 

@@ -225,7 +225,7 @@ final class EtcdSecurityTest {
     }
 
     @Test
-    void aCertificateNamesTheUserUnlessTheAddressDoes(@TempDir Path folder) throws Exception {
+    void theUserComesFromTheCertificateUnlessTheAddressHasOne(@TempDir Path folder) throws Exception {
         TestCertificate files = TestCertificate.make(folder, "san=ip:127.0.0.1");
         String parameters = "?ca=" + files.certificate() + "&cert=" + files.certificate() + "&key=" + files.key();
         try (TestServer server = startWithTls(files)) {

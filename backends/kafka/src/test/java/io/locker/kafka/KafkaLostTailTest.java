@@ -143,7 +143,7 @@ final class KafkaLostTailTest {
 
     /** Deleting records moves the start of the log, as retention does. */
     @Test
-    void aCutLogGrantsNothingTwiceAndRecoversAsAdvised() throws Exception {
+    void aTruncatedLogGrantsNothingTwiceAndCanBeRecreated() throws Exception {
         KafkaTestTopic testTopic = KafkaTestTopic.onSharedBroker("");
         FencingToken last;
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", testTopic.broker()));

@@ -23,7 +23,7 @@ final class KafkaSharedClientsTest {
     }
 
     @Test
-    void aSnapshotDeletedBeforeItIsLoadedIsMerelyGone() {
+    void loadingADeletedSnapshotReturnsEmpty() {
         KafkaTestTopic topic = KafkaTestTopic.onSharedBroker("&keep=0s");
         try (LogBackend log = topic.open(Duration.ofMinutes(1)).partitions().get(0);
                 KafkaSharedClients connection = connect(topic)) {

@@ -122,7 +122,7 @@ final class KafkaVersionCompatibilityTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"record", "locker-log 2 later 1"})
-    void aReaderOfWritesIsToldThatItCannotContinue(String written) throws Exception {
+    void aReaderOfWritesStopsAtAnUnreadableEntry(String written) throws Exception {
         CompletableFuture<BackendUnavailableException> ended = new CompletableFuture<>();
         try (KafkaWrites writes = KafkaWrites.open(testTopic.address());
                 Reading reading = writes.read(0, 0, new Reader() {

@@ -204,7 +204,7 @@ final class ClusterLocatorTest {
         "proxy-url, socks5://me:secret@proxy.invalid",
         "proxy-url, https://proxy.invalid"
     })
-    void anUnsupportedSettingOfTheRouteIsRefused(String name, String value) throws IOException {
+    void anUnsupportedClusterSettingIsRefused(String name, String value) throws IOException {
         write(".kube/config", CONFIG.replace(":6443", ":6443\n    " + name + ": " + value));
 
         assertRefused("kubernetes:", "setting=" + name);
@@ -247,7 +247,7 @@ final class ClusterLocatorTest {
             [2001:db8::1] | 2001:db8::/32         | false
             127.0.0.1     | ''                    | false
             """)
-    void theProxyOfTheProcessSparesExemptHosts(String host, String exempt, boolean isUsed) throws IOException {
+    void theHttpsProxyIsNotUsedForHostsInNoProxy(String host, String exempt, boolean isUsed) throws IOException {
         write(".kube/config", CONFIG.replace("one.invalid", host));
         environment.put("https_proxy", "proxy.invalid:3128");
         environment.put("NO_PROXY", exempt);

@@ -170,7 +170,7 @@ final class KubernetesServerTest extends HealthContract {
     }
 
     @Test
-    void aBatchDoesNotTakeALeaseWithoutItsLabelForAbsent() {
+    void aBatchReadDoesNotReportAnUnlabelledLeaseAsAbsent() {
         String lease = new LeaseLayout("", store.prefix())
                 .put(new Put("lold", null, "v", Set.of()))
                 .body();

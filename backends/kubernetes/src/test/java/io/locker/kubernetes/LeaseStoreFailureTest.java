@@ -113,7 +113,7 @@ final class LeaseStoreFailureTest {
 
     @ParameterizedTest
     @CsvSource({"200, <html>", "200, {}", "404, default backend", "503, {}"})
-    void anUnusableResponseIsNeverAnAbsentKeyOrADelete(int status, String body) {
+    void anUnusableResponseFailsAReadAListingOrADelete(int status, String body) {
         server.answer(request -> new Reply(status, body));
         LeaseStore store = open();
 
@@ -134,7 +134,7 @@ final class LeaseStoreFailureTest {
     }
 
     @Test
-    void aHeartbeatPassesWritesThatHang() throws ExecutionException {
+    void aHeartbeatDoesNotWaitBehindWritesThatHang() throws ExecutionException {
         server.answer(request -> request.uri().contains("locker-s-") ? Reply.ABSENT : Reply.SILENCE);
         LeaseStore store = open();
         List<CompletableFuture<RuntimeException>> sent = Stream.generate(
@@ -190,7 +190,7 @@ final class LeaseStoreFailureTest {
     }
 
     @Test
-    void aWriteThatMayHaveHappenedIsNotRetriedOnRequest() {
+    void aWriteWithAnUnknownOutcomeIsNotRetriedDespiteRetryAfter() {
         server.answer(request -> new Reply(503, "{}", "0"));
 
         assertThatThrownBy(() -> open(server.address(), TimeSource.system()).put(WRITE, Await.EVENTUALLY))

@@ -136,7 +136,7 @@ final class MongoBackendTest {
     /** The driver keeps trying until the timeout, and on a busy machine no handshake may have ended by then. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aWrongReplicaSetIsALastingFailure(boolean direct) {
+    void aWrongReplicaSetIsAPermanentFailure(boolean direct) {
         String address = place.address() + "&replicaSet=wrong&directConnection=" + direct;
         Await.until("the client names both replica sets", () -> {
             try (StoreBackend opened = MongoTestStore.open(address, Duration.ofSeconds(1))) {
@@ -176,7 +176,7 @@ final class MongoBackendTest {
     }
 
     @Test
-    void aReadThatCannotCreateTheStandInStillSucceeds() {
+    void aReadSucceedsIfAForeignDocumentHasLockersReservedId() {
         Document foreign = new Document("_id", "~");
         place.collection().insertOne(foreign);
 

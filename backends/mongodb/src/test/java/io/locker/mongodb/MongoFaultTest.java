@@ -43,7 +43,7 @@ final class MongoFaultTest {
             MongoTestStore.connect(place.address() + "&retryWrites=true&appName=" + place.name());
 
     @Test
-    void aWriteWhoseConnectionBreaksIsUnknownAndNotResent() {
+    void aWriteOnABrokenConnectionHasAnUnknownOutcomeAndIsNotResent() {
         place.failNext(place.name(), "findAndModify", Map.of("closeConnection", true));
 
         assertThatThrownBy(() -> store.put(CREATE, TIMEOUT)).isInstanceOf(OutcomeUnknownException.class);
@@ -52,7 +52,7 @@ final class MongoFaultTest {
     }
 
     @Test
-    void aWriteWithoutAMajorityIsUnknown() {
+    void aWriteWithoutAMajorityHasAnUnknownOutcome() {
         place.failNext(
                 place.name(),
                 "findAndModify",
@@ -64,7 +64,7 @@ final class MongoFaultTest {
     }
 
     @Test
-    void aWriteThatAStepDownInterruptsIsUnknown() {
+    void aWriteThatAStepDownInterruptsHasAnUnknownOutcome() {
         place.failNext(place.name(), "findAndModify", Map.of("errorCode", 11_602));
 
         assertThatThrownBy(() -> store.put(CREATE, TIMEOUT)).isInstanceOf(OutcomeUnknownException.class);
@@ -118,7 +118,7 @@ final class MongoFaultTest {
     /** Without a fail point, because MongoDB itself closes the connection instead of sending the code 303. */
     @ParameterizedTest
     @ValueSource(ints = {115, 303})
-    void aCommandThatAnImitationLacksIsALastingFailure(int code) {
+    void anUnsupportedCommandIsAPermanentFailure(int code) {
         MongoErrors errors = new MongoErrors(place.collection().getNamespace(), List.of(), password -> place.console());
         BsonDocument response = BsonDocument.parse("{ok: 0, code: " + code + "}");
 

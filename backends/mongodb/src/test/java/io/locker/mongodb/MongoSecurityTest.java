@@ -131,7 +131,7 @@ final class MongoSecurityTest {
 
     /** The driver keeps trying until the timeout, and on a busy machine no handshake may have ended by then. */
     @Test
-    void anUntrustedCertificateIsALastingFailure() {
+    void anUntrustedCertificateIsAPermanentFailure() {
         Await.until("the client reports the certificate", () -> {
             try (StoreBackend opened =
                     MongoTestStore.open("mongodb://127.0.0.1:" + server.port() + "/?tls=true", Duration.ofSeconds(2))) {

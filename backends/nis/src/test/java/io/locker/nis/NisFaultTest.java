@@ -256,7 +256,7 @@ class NisFaultTest {
     }
 
     @Test
-    void aSecretWithAByteOrderMarkFitsAccountsOfEitherReading() throws Exception {
+    void accountsMayHashASecretWithOrWithoutItsByteOrderMark() throws Exception {
         try (NisTestDomain domain = new NisTestDomain(folder)) {
             String secret = "a secret, ".repeat(4);
             Files.writeString(folder.resolve("secret"), "\ufeff" + secret + "\r\n");

@@ -29,7 +29,7 @@ class SessionStampsTest {
     }
 
     @Test
-    void aHeartbeatWithoutAStampRestartsTheCount() {
+    void aHeartbeatWithoutATimestampRestartsTheExpiryTimer() {
         GecosBucket visited = SessionStamps.sweep(BEAT.writeTo(STAMPED), here(500));
 
         assertThat(visited.items()).containsKey("a");

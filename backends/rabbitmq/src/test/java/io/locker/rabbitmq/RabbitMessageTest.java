@@ -31,7 +31,7 @@ final class RabbitMessageTest {
     }
 
     @Test
-    void aPartIdentifiesItsSnapshot() {
+    void aSnapshotPartSurvivesARoundTrip() {
         RabbitMessage record = Objects.requireNonNull(
                 RabbitMessage.read(RabbitMessage.write(new SnapshotPart(12, 1, 3), 5, "writer 8", "text")));
 

@@ -95,7 +95,7 @@ final class RabbitRetentionTest {
     /** Another program's messages push the entries out, and cause no snapshot. */
     @Test
     @Tag("slow")
-    void aCutStreamGrantsNothingTwiceAndRecoversAsAdvised() throws Exception {
+    void aTruncatedStreamGrantsNothingTwiceAndTheAdvisedFixWorks() throws Exception {
         LockerOptions options =
                 LockerOptions.defaults().withLease(Duration.ofHours(1)).withRequestTimeout(Await.EVENTUALLY);
         open().close();

@@ -89,7 +89,7 @@ final class RabbitStreamSetupTest {
     }
 
     @Test
-    void aStreamOfOtherSafeSizesIsUsed() {
+    void aStreamWithSafeNonDefaultSizesIsAccepted() {
         declare(
                 true,
                 Map.of(

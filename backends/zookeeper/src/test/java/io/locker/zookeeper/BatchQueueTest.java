@@ -39,7 +39,7 @@ final class BatchQueueTest {
     }
 
     @Test
-    void aStalledGatheringEndsWithTheLastBatchInFlight() {
+    void aPendingBatchIsSentWhenTheLastBatchInFlightEnds() {
         duringGathering = () -> {
             submit(2);
             ends.remove().run();
@@ -62,7 +62,7 @@ final class BatchQueueTest {
     }
 
     @Test
-    void aBatchHasOneClientAndNoTransactionThatTimedOut() {
+    void aBatchNeverMixesClientsAndOmitsTimedOutWrites() {
         duringGathering = () -> {
             Write timedOut = new Write("client", 1);
             queue.submit(timedOut);
@@ -77,7 +77,7 @@ final class BatchQueueTest {
     }
 
     @Test
-    void aLongQueueIsReadOnceAndKeepsTheLimitOfBytesInFlight() {
+    void aLongQueueIsScannedOnceAndBytesInFlightStayLimited() {
         for (int i = 0; i < 10_000; i++) {
             queue.submit(new Write("client", BatchQueue.MAX_BYTES / 2));
         }

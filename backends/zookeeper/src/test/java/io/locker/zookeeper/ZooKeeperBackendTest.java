@@ -156,7 +156,7 @@ final class ZooKeeperBackendTest {
     }
 
     @Test
-    void pollingLocksAndLiveSessionsWritesNothing() throws Exception {
+    void aPollOfLocksAndLiveSessionsWritesNothing() throws Exception {
         List<LockName> names =
                 IntStream.range(0, 300).mapToObj(i -> new LockName("lock " + i)).toList();
         ZooKeeperAddress address = ZooKeeperAddress.of(BackendUri.parse(place.address()));

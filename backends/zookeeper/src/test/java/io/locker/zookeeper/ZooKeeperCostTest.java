@@ -50,7 +50,7 @@ final class ZooKeeperCostTest {
     }
 
     @Test
-    void aCycleOnANewNameTakesTwoWrites() throws Exception {
+    void anAcquireAndReleaseOfANewNameTakeTwoWrites() throws Exception {
         try (Locker locker =
                 Locker.using(open(), LockerOptions.defaults().withLease(LONG).withTime(new VirtualTime()))) {
             locker.lock("opens the session").acquire().release();
@@ -107,7 +107,7 @@ final class ZooKeeperCostTest {
     }
 
     @Test
-    void olderClientsStillSeeTheCreationThatWakesThem() throws Exception {
+    void aWakeUpCreatesTheZnodeThatOlderClientsWatch() throws Exception {
         String session = place.path() + "/wake/old";
         CompletableFuture<String> created = new CompletableFuture<>();
         try (StoreBackend store = open()) {

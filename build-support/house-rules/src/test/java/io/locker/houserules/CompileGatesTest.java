@@ -141,7 +141,7 @@ class CompileGatesTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLEAN")
-    void theGateRefusesItsCanary(Canary canary) {
+    void eachCompileCheckRejectsAPlantedViolation(Canary canary) {
         assertThat(FAILURES.get(canary)).isNotEmpty();
         assertThat(LOGS.get(canary) + FAILURES.get(canary)).contains(canary.refusal);
     }

@@ -156,7 +156,8 @@ class HouseRulesCanaryTest {
 
     @ParameterizedTest(name = "{0}: {3}")
     @MethodSource("canaries")
-    void theRuleRefusesTheCanary(String rule, String file, String content, String expected) throws IOException {
+    void eachRuleDetectsAPlantedViolation(String rule, String file, String content, String expected)
+            throws IOException {
         plant("pom.xml", "<project><version>1</version><modules><module>core</module></modules></project>");
         plant("build-support/bom/pom.xml", "<project><version>1</version></project>");
         plant(file, content);
@@ -171,7 +172,7 @@ class HouseRulesCanaryTest {
     }
 
     @Test
-    void everyRuleHasACanary() {
+    void everyRuleIsTestedWithAPlantedViolation() {
         Set<Object> covered = canaries().map(canary -> canary.get()[0]).collect(Collectors.toSet());
         assertThat(covered).isEqualTo(HouseRules.ALL.keySet());
     }

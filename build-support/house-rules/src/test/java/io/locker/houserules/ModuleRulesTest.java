@@ -203,7 +203,7 @@ class ModuleRulesTest {
         }
 
         @Test
-        void aPackageThatSeesTheEngineOfAnotherIsRefused() {
+        void aPackageThatUsesALibraryReservedForAnotherIsRefused() {
             assertThat(rules.onePackageSeesTheEngine("blue", ROOT + ".blue..")
                             .evaluate(PLANTED)
                             .hasViolation())

@@ -141,7 +141,7 @@ class PackagingTest {
 
     @Test
     @Tag("slow")
-    void theCommandAloneSaysThatItHasNoServer(@TempDir Path root) {
+    void theCommandOnlyPackageSaysThatItHasNoServer(@TempDir Path root) {
         run(root, "\"$CHECKOUT/deploy/package\" --no-build --command-only . && tar -xzf locker-command-*.tar.gz");
 
         assertThat(run(root, "find . -xtype l")).isEmpty();

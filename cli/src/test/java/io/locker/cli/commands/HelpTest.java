@@ -15,7 +15,7 @@ import picocli.CommandLine.Help;
 final class HelpTest {
     @ParameterizedTest
     @ValueSource(strings = {"run", "ls", "show", "wait", "unlock", "watch", "demo", "completion"})
-    void bothPrintTheSameUsage(String command) {
+    void theHelpCommandAndTheHelpOptionPrintTheSameUsage(String command) {
         assertThat(output("help", command)).contains("Usage: locker " + command).isEqualTo(output(command, "--help"));
     }
 

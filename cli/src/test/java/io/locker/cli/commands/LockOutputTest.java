@@ -133,13 +133,13 @@ final class LockOutputTest {
         }
 
         @Test
-        void isAPageByItself() {
+        void aSingleLockIsShownInDetail() {
             assertThat(LockText.page(alive(HELD))).isEqualTo(golden("held.txt"));
             assertThat(LockText.page(alive(PERMITS))).isEqualTo(golden("permits.txt"));
         }
 
         @Test
-        void showsWhatALeaderAttachedAsTheLeaderGaveIt() {
+        void showsALeadersValueWithoutItsInternalHeader() {
             assertThat(pageWithValue("election/1 value " + GREAT + "\nhttp://node-7"))
                     .endsWith("\n  leader's value \"http://node-7\", 2 s old");
             assertThat(pageWithValue("election/1 next 7168\nnode-8"))

@@ -32,7 +32,7 @@ final class ActOutcomeTest {
     @EnumSource(
             mode = EnumSource.Mode.INCLUDE,
             names = {"NO_LOCK", "LEASE"})
-    void isUnexpectedIfNothingWasDamagedWhereNothingPreventsIt(Act act) {
+    void isUnexpectedIfAnUnprotectedRunDamagesNothing(Act act) {
         List<DemoEvent> lucky = recorded(act).stream()
                 .map(event -> with(
                         event,

@@ -29,7 +29,7 @@ final class SvgTimelineTest {
     }
 
     @Test
-    void canBeReadAloudAndRunsNoScript() throws IOException, ParserConfigurationException, SAXException {
+    void thePictureHasATextAlternativeAndNoScript() throws IOException, ParserConfigurationException, SAXException {
         Element picture = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
                 .parse(new ByteArrayInputStream(SvgTimeline.draw(recorded).getBytes(StandardCharsets.UTF_8)))

@@ -48,7 +48,7 @@ final class PlantedFaultsTest {
 
     @ParameterizedTest
     @MethodSource("faults")
-    void eachToolReportsAFaultAndNoSoundSetUp(Fault fault, @TempDir Path folder) throws Exception {
+    void eachToolReportsAPlantedFaultButNotAHealthySetUp(Fault fault, @TempDir Path folder) throws Exception {
         Site site = new Site(commands, folder, new ArrayDeque<>());
         try {
             String address = fault.plant().in(site);
@@ -67,8 +67,8 @@ final class PlantedFaultsTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("brokerFaults")
-    void theSameHoldsOnTheBrokers(Fault fault, @TempDir Path folder) throws Exception {
-        eachToolReportsAFaultAndNoSoundSetUp(fault, folder);
+    void eachToolReportsAPlantedFaultOnTheBrokers(Fault fault, @TempDir Path folder) throws Exception {
+        eachToolReportsAPlantedFaultButNotAHealthySetUp(fault, folder);
     }
 
     private static void check(Report report, Result result) {

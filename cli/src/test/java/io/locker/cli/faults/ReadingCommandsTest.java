@@ -60,14 +60,14 @@ final class ReadingCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"mysql", "mysql-database", "redis", "zookeeper", "mongodb", "kubernetes", "dynamodb"})
-    void theSameHoldsOnTheOtherStores(String backend, @TempDir Path folder) throws Exception {
+    void anUnusedAddressStaysUnusedOnTheOtherStores(String backend, @TempDir Path folder) throws Exception {
         assertReportsAndCreatesNothing(UnusedPlace.on(backend, folder));
     }
 
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"kafka", "rabbitmq"})
-    void theSameHoldsOnTheBrokers(String backend, @TempDir Path folder) throws Exception {
+    void anUnusedAddressStaysUnusedOnTheBrokers(String backend, @TempDir Path folder) throws Exception {
         assertReportsAndCreatesNothing(UnusedPlace.on(backend, folder));
     }
 
@@ -94,7 +94,7 @@ final class ReadingCommandsTest {
 
     /** An idle client leaves no key in etcd, so an unused prefix looks like any other. */
     @Test
-    void lookingWritesNoKeyInEtcd(@TempDir Path folder) throws Exception {
+    void inspectingWritesNoKeyInEtcd(@TempDir Path folder) throws Exception {
         UnusedPlace place = UnusedPlace.on("etcd", folder);
         EXIT_CODES.keySet().forEach(command -> commands.run(place.address(), command));
 
@@ -107,7 +107,7 @@ final class ReadingCommandsTest {
     /** An administrator creates the accounts, so there is nothing to set up, but a client could rewrite them. */
     @Tag("slow")
     @Test
-    void lookingChangesNoAccountInNis(@TempDir Path folder) throws Exception {
+    void inspectingChangesNoAccountInNis(@TempDir Path folder) throws Exception {
         Path secret = Files.writeString(folder.resolve("secret"), "s".repeat(32));
         List<String> accounts = commands.run("nis-accounts --secret-file " + secret)
                 .output()

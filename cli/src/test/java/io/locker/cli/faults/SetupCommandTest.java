@@ -45,7 +45,7 @@ final class SetupCommandTest {
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"mongodb", "kubernetes", "dynamodb", "kafka", "rabbitmq"})
-    void theSameHoldsOnTheOtherServers(String backend, @TempDir Path folder) throws Exception {
+    void aStoreIsCreatedOnceOnTheOtherServers(String backend, @TempDir Path folder) throws Exception {
         assertCreatesOnce(UnusedPlace.on(backend, folder));
     }
 

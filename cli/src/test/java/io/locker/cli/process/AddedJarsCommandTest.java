@@ -49,7 +49,7 @@ final class AddedJarsCommandTest extends CommandTest {
     }
 
     @Test
-    void aDriverIsTakenFromItsDirectoryButNotTheCurrentOne() throws IOException, URISyntaxException {
+    void aDriverIsLoadedFromTheDriverDirectoryOnly() throws IOException, URISyntaxException {
         Path jar = Path.of(JDBCDriver.class
                 .getProtectionDomain()
                 .getCodeSource()
@@ -71,7 +71,7 @@ final class AddedJarsCommandTest extends CommandTest {
     }
 
     @Test
-    void aBackendIsTakenFromTheDirectory() throws IOException {
+    void aBackendIsLoadedFromTheDriverDirectory() throws IOException {
         String address = "example:" + file("locks");
         TestProcess missing = runWithDriversAt(address);
         assertThat(missing.exitCode()).isEqualTo(78);
@@ -92,7 +92,7 @@ final class AddedJarsCommandTest extends CommandTest {
     }
 
     @Test
-    void anotherAddressDoesNotLookIntoTheDirectory() {
+    void aBuiltInBackendDoesNotScanTheDriverDirectory() {
         Path log = file("classes");
 
         assertRan(runAt(

@@ -54,7 +54,7 @@ final class AddressTest extends CommandTest {
     }
 
     @Test
-    void locksUnderTheOldNameAreNotForgotten() throws IOException {
+    void anAddressIsRefusedIfItsUnexpandedPathContainsLocks() throws IOException {
         assertThat(at("file:%7E/locks", "run", "a", "--", "true").exitCode()).isZero();
         assertThat(file("work/~/locks/locker.db")).exists();
 

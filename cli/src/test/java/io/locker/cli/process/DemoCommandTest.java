@@ -73,7 +73,7 @@ final class DemoCommandTest extends CommandTest {
         }
 
         @Test
-        void leavesNothingWhenItIsEndedWhileSomebodySleeps() throws IOException {
+        void leavesNoProcessOrFileWhenItIsTerminatedMidway() throws IOException {
             TestProcess demo = demo("--json", "--act", "2").awaitOut("asleep");
             List<ProcessHandle> people = demo.descendants();
             assertThat(people).isNotEmpty();

@@ -78,7 +78,7 @@ final class ExitCodeTest extends CommandTest {
                 watch --every 0s                  | 64  | This duration must be at least 1ms.
                 completion fish                   | 64  | The shell must be bash or zsh.
                 """)
-        void getsOneSentenceAndItsCode(String words, int code, String sentence) {
+        void aUsageErrorPrintsOneSentenceAndSetsTheExitCode(String words, int code, String sentence) {
             assertRefused(locker(split(words)), code, sentence);
         }
 
@@ -158,7 +158,7 @@ final class ExitCodeTest extends CommandTest {
     class OfABusyLock {
 
         @Test
-        void isTheRequestedOneAndTheHolderIsNamed() {
+        void aBusyLockGivesTheRequestedExitCodeAndNamesTheHolder() {
             TestProcess holder = hold("a");
             TestProcess late = run("--no-wait", "--conflict-exit-code", "3", "a", "--", "true");
             assertThat(late.exitCode()).isEqualTo(3);

@@ -135,7 +135,7 @@ final class InspectionCommandsTest extends CommandTest {
         }
 
         @Test
-        void showsTheValueOfASuccess() {
+        void showsTheValueThatASuccessfulRunAttached() {
             assertThat(run("--once-per", "5m", "a", "--", "true").exitCode()).isZero();
             TestProcess show = locker("show", "a");
             assertThat(show.exitCode()).isZero();
@@ -273,7 +273,7 @@ final class InspectionCommandsTest extends CommandTest {
         }
 
         @Test
-        void isOnTheErrorStreamWhenNothingWasAsked() {
+        void printsTheUsageToStandardErrorWithoutArguments() {
             TestProcess nothing = locker();
             assertThat(nothing.exitCode()).isEqualTo(64);
             assertThat(nothing.out()).isEmpty();

@@ -65,7 +65,7 @@ final class JobFaultsTest extends CommandTest {
 
     @ParameterizedTest
     @EnumSource
-    void theStateFollowsTheSituation(Situation situation) throws IOException {
+    void theJobsCommandReportsEachStateOfAJob(Situation situation) throws IOException {
         Path script = Files.writeString(file("job.sh"), "#!/bin/sh\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
         String limit = situation == Situation.NOT_SCHEDULED ? "--once-per=100ms" : "--overdue-after=1h";

@@ -161,7 +161,7 @@ final class LauncherTest extends CommandTest {
 
         @ParameterizedTest
         @ValueSource(strings = {"-Xnone", "-XX:+None", "-XX:+UseG1GC", "-Xmx64m NoOption", "-Xmx10k"})
-        void refusesOptionsThatItDoesNotStartWith(String options) {
+        void optionsThatPreventJavaFromStartingAreReported(String options) {
             TestProcess locker = launch(launcher(), Map.of("LOCKER_JAVA_OPTIONS", options), "run", "a", "--", "true");
             assertThat(locker.exitCode()).isEqualTo(78);
             assertThat(locker.out()).isEmpty();
@@ -208,7 +208,7 @@ final class LauncherTest extends CommandTest {
         }
 
         @Test
-        void isThatOfTheCallerForTheChild() {
+        void theChildInheritsTheCallersLocale() {
             TestProcess given = launch(launcher(), Map.of("LC_ALL", "C"), "run", "a", "--", "env");
             assertThat(given.exitCode()).isZero();
             assertThat(given.out()).contains("LC_ALL=C\n").doesNotContain("LOCKER_CALLER");

@@ -22,7 +22,7 @@ final class LossTest extends CommandTest {
     class OfABrokenLock {
 
         @Test
-        void endsTheWholeTree() throws IOException {
+        void aBrokenLockEndsTheWholeProcessTree() throws IOException {
             Programs.need("setsid", "setsid");
             Path pids = file("pids");
             // A child behind a shell, one that has left the tree, and one that has left its session too.
@@ -110,7 +110,7 @@ final class LossTest extends CommandTest {
     class OfAKilledHolder {
 
         @Test
-        void letsTheNextOneInAtOnce() {
+        void theNextWaiterGetsTheLockAtOnce() {
             TestProcess holder = hold("a");
             TestProcess next = run("a", "--", "echo", "mine").awaitErr("1st in line");
             holder.signal("KILL");

@@ -91,7 +91,7 @@ final class SignalTest extends CommandTest {
         }
 
         @Test
-        void doNotReachTheStreams() throws IOException {
+        void aQuitSignalPrintsNoThreadDump() throws IOException {
             String script = "trap '' QUIT; echo held; until test -e sent; do sleep 0.05; done; sleep 0.9";
             TestProcess run = run("a", "--", "sh", "-c", script).awaitOut("held");
             run.signal("QUIT");
@@ -109,7 +109,7 @@ final class SignalTest extends CommandTest {
 
         @ParameterizedTest
         @CsvSource({"TERM,143", "INT,130", "HUP,129", "USR1,138", "USR2,140"})
-        void endAtOnceAndLeaveTheQueue(String signal, int code) {
+        void aSignalEndsTheWaitAndWithdrawsTheClaim(String signal, int code) {
             IgnoredSignals.assumeHeard(signal);
             TestProcess holder = hold("a");
             TestProcess waiting =

@@ -41,7 +41,7 @@ final class TerminalTest extends CommandTest {
     class Waiting {
 
         @Test
-        void rewritesOneLineAndTakesItAway() {
+        void rewritesOneStatusLineAndErasesItAtTheEnd() {
             TestProcess holder = hold("a");
             TestProcess waiting = onTerminal(locker("run a -- echo mine"), Map.of());
             waiting.awaitOut(ERASE + "locker: 1st in line, held by ");
@@ -124,7 +124,7 @@ final class TerminalTest extends CommandTest {
     class ThatIsClosed {
 
         @Test
-        void reachesTheChildOnce() throws IOException {
+        void theChildGetsOneHangUpSignal() throws IOException {
             IgnoredSignals.assumeHeard("HUP");
             Path told = Files.createFile(file("told"));
             String script = "trap 'echo HUP >>" + told + "' HUP; echo held; while :; do sleep 0.05; done";

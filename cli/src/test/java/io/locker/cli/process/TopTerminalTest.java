@@ -123,7 +123,7 @@ final class TopTerminalTest extends CommandTest {
     }
 
     @Test
-    void inTheBackgroundItDrawsWithoutTouchingTheMode() throws IOException {
+    void inTheBackgroundTopLeavesTheTerminalModeUnchanged() throws IOException {
         TestProcess shell = shell("set -m; TOP & read line; report running; kill $!; wait $!; report ended");
 
         shell.type("\n");

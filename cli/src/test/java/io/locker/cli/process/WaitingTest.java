@@ -61,7 +61,7 @@ final class WaitingTest extends CommandTest {
         }
 
         @Test
-        void isNotNeededBesideOtherReaders() {
+        void aReaderDoesNotWaitForOtherReaders() {
             TestProcess reader = run("--shared", "a", "--", "sh", "-c", "echo held; exec sleep 60")
                     .awaitOut("held");
             assertThat(run("--no-wait", "--shared", "a", "--", "true").exitCode())
@@ -71,7 +71,7 @@ final class WaitingTest extends CommandTest {
         }
 
         @Test
-        void isNotNeededWhilePermitsAreLeft() {
+        void aRunDoesNotWaitWhilePermitsAreLeft() {
             TestProcess two = run("--permits", "2/3", "a", "--", "sh", "-c", "echo held; exec sleep 60")
                     .awaitOut("held");
             assertThat(run("--no-wait", "--permits", "1/3", "a", "--", "true").exitCode())
@@ -125,7 +125,7 @@ final class WaitingTest extends CommandTest {
         }
 
         @Test
-        void waitsNoLongerThanItMay() {
+        void theOriginalWaitLimitStillApplies() {
             hold("a");
             TestProcess waiting = awaitInQueue("a", runWithShortLease("--wait", "12s", "a", "--", "true"));
             freeze(waiting);
@@ -179,7 +179,7 @@ final class WaitingTest extends CommandTest {
     class ThroughTheStreams {
 
         @Test
-        void leavesThemUntouched() throws IOException {
+        void theStandardStreamsPassThroughUnchanged() throws IOException {
             byte[] bytes = new byte[300_000];
             for (int i = 0; i < bytes.length; i++) {
                 bytes[i] = (byte) (i * 31 + i / 256);

@@ -35,7 +35,7 @@ final class ZooKeeperCommandTest extends ServerBackendCommandTest {
     }
 
     @Test
-    void aUserWhomZooKeeperRefusesIsNotPermitted() {
+    void aUserWhomZooKeeperRefusesGetsAPermissionError() {
         assertThat(run("--at", address.replace("://", "://app:right@"), "a", "--", "true")
                         .exitCode())
                 .isZero();

@@ -66,7 +66,7 @@ final class ExecutablesTest {
     class AnOption {
 
         @Test
-        void isKnownIfTheProgramNamesIt() {
+        void isSupportedIfTheProgramMentionsIt() {
             assertThat(executables.knows("program", "some-option")).isTrue();
             assertThat(executables.knows("program", "other-option")).isFalse();
             assertThat(executables.knows("text", "program")).isFalse();

@@ -12,14 +12,14 @@ final class GrantEnvironmentTest {
     class InAnEnvironment {
 
         @Test
-        void isFoundAnywhere() {
+        void theGrantsVariablesAreFoundAtAnyPosition() {
             assertThat(mark.isIn("LOCKER_SESSION=s1\0LOCKER_TOKEN=1024\0")).isTrue();
             assertThat(mark.isIn("A=b\0LOCKER_TOKEN=1024\0LOCKER_SESSION=s1\0C=d\0"))
                     .isTrue();
         }
 
         @Test
-        void isNotFoundInPart() {
+        void aPartialMatchOfTheGrantsVariablesIsIgnored() {
             assertThat(mark.isIn("LOCKER_SESSION=s1\0")).isFalse();
             assertThat(mark.isIn("LOCKER_SESSION=s12\0LOCKER_TOKEN=1024\0")).isFalse();
             assertThat(mark.isIn("LOCKER_SESSION=s1\0LOCKER_TOKEN=10240\0")).isFalse();

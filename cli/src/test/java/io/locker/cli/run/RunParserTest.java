@@ -29,7 +29,7 @@ final class RunParserTest {
         private final RunOptions options = parse("a/b -- cmd -x --wait 3 -- y");
 
         @Test
-        void leavesTheCommandAlone() {
+        void theCommandsArgumentsArePassedOnUnchanged() {
             assertThat(options.command()).containsExactly("cmd", "-x", "--wait", "3", "--", "y");
         }
 
@@ -89,12 +89,12 @@ final class RunParserTest {
         }
 
         @Test
-        void canForbidToWait() {
+        void canDisableWaiting() {
             assertThat(parse("--no-wait a -- b").claim().longestWait()).isZero();
         }
 
         @Test
-        void canAskForAPeriod() {
+        void oncePerAcceptsAnIsoDuration() {
             assertThat(parse("--once-per PT1H30M a -- b").claim().oncePer()).isEqualTo(Duration.ofMinutes(90));
         }
     }
@@ -103,7 +103,7 @@ final class RunParserTest {
     class TheHelp {
 
         @Test
-        void knowsTheSameOptions() {
+        void describesExactlyTheOptionsThatTheParserAccepts() {
             Map<String, String> described =
                     Objects.requireNonNull(CommandHelpOptions.all().get("run"));
             Set<String> all = new HashSet<>(RunParser.WITH_VALUE);
@@ -119,7 +119,7 @@ final class RunParserTest {
     class Nonsense {
 
         @Test
-        void isRefusedAsUsage() {
+        void invalidArgumentsAreAUsageError() {
             for (String words : List.of(
                     "--quiet=yes a -- b",
                     "--once-per 5m --shared a -- b",

@@ -74,7 +74,7 @@ final class AddressMessagesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"postgresql://a:1,[fe80::b]:2/x:y", "redis-sentinel://a:1#main", "file:///C:/locks"})
-    void anAddressThatIsClearIsShown(String place) {
+    void anUnambiguousAddressIsShownWithoutItsCredentials(String place) {
         assertThat(BackendUri.parse(place + "?user=me@corp&password=a@b")).hasToString(place);
     }
 
@@ -85,7 +85,7 @@ final class AddressMessagesTest {
 
     @ParameterizedTest
     @CsvSource({"postgresql,shema,schema", "redis,waittimeout,waitTimeout", "kafka,kepe,keep"})
-    void aMistypedParameterNamesTheNearest(String scheme, String typed, String meant) {
+    void aMistypedParameterGetsASuggestion(String scheme, String typed, String meant) {
         assertThat(refusal(scheme + "://127.0.0.1:x?" + typed + "=1"))
                 .contains("parameter=" + typed, "nearest=" + meant);
     }

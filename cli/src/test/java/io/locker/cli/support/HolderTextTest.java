@@ -19,7 +19,7 @@ final class HolderTextTest {
     class AHolder {
 
         @Test
-        void isAHostAndAProcessIfItSaysSo() {
+        void aHostAndPidAreShownSeparately() {
             assertThat(HolderText.who("web-2:811", "cron")).isEqualTo("web-2 (pid 811, cron)");
             assertThat(HolderText.who("web-2:811", "")).isEqualTo("web-2 (pid 811)");
         }
@@ -38,7 +38,7 @@ final class HolderTextTest {
     class ALock {
 
         @Test
-        void isHeldBySomebodyForSomeTime() {
+        void isDescribedByItsHoldersAndHoldTime() {
             assertThat(HolderText.heldBy(List.of())).isEqualTo("not held");
             assertThat(HolderText.heldBy(List.of(holder("web-2:811", 12))))
                     .isEqualTo("held by web-2 (pid 811) for 12 s");
@@ -66,7 +66,7 @@ final class HolderTextTest {
     class APlace {
 
         @Test
-        void isAnOrdinal() {
+        void aQueuePositionIsShownAsAnOrdinal() {
             assertThat(List.of(1, 2, 3, 4, 11, 12, 13, 21, 22, 101, 111, 113))
                     .extracting(HolderText::ordinal)
                     .containsExactly(

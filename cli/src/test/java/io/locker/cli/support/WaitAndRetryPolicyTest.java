@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 final class WaitAndRetryPolicyTest {
 
     @Test
-    void anUnknownOutcomeWithALastingCauseIsNotRetried() {
+    void anUnknownOutcomeWithAPermanentCauseIsNotRetried() {
         LockException bug = BackendUnavailableException.lasting("The backend has a bug.", null);
 
         assertThat(WaitAndRetryPolicy.mayPass(new OutcomeUnknownException("No response.", null)))

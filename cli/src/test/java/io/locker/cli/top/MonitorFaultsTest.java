@@ -60,20 +60,20 @@ final class MonitorFaultsTest {
 
     @ParameterizedTest
     @EnumSource
-    void onFiles(Setup setup, @TempDir Path directory) throws InterruptedException {
+    void plantedFaultsAreReportedOnFiles(Setup setup, @TempDir Path directory) throws InterruptedException {
         check(setup, "file:" + directory);
     }
 
     @ParameterizedTest
     @EnumSource
-    void onRedis(Setup setup) throws InterruptedException {
+    void plantedFaultsAreReportedOnRedis(Setup setup) throws InterruptedException {
         check(setup, TestServers.shared(RedisLaunchConfig.PLAIN).url() + "?prefix=" + UUID.randomUUID());
     }
 
     @ParameterizedTest
     @EnumSource(names = {"DEADLOCK", "CROSSED_ELECTIONS"})
     @Tag("slow")
-    void onKafkasDefaultPartitions(Setup setup) throws InterruptedException {
+    void plantedFaultsAreReportedAcrossKafkaPartitions(Setup setup) throws InterruptedException {
         assertThat(PartitionedLog.partitionOf(new LockName("a"), KAFKA_PARTITIONS))
                 .isNotEqualTo(PartitionedLog.partitionOf(new LockName("b"), KAFKA_PARTITIONS));
         check(setup, TestServers.shared(KafkaLaunchConfig.PLAIN).url() + "/" + UUID.randomUUID() + "?replication=1");

@@ -73,7 +73,7 @@ final class TopFrameTest {
     }
 
     @Test
-    void noTextOfOthersReachesTheTerminalRaw() {
+    void controlCharactersInNamesNeverReachTheTerminal() {
         View view = view(lock("a\u202eb", HOSTILE, "s1", "s2"), lock("c\u2028d", HOSTILE, "s2", "s1"));
         ClusterMonitor.Nodes nodes = new ClusterMonitor.Nodes(
                 List.of(new ClusterMonitor.Node(HOSTILE, "follows", null, null, HOSTILE)), HOSTILE, 0);
@@ -104,7 +104,7 @@ final class TopFrameTest {
     }
 
     @Test
-    void noWidthMakesAProcessIdLookComplete() {
+    void aTruncatedProcessIdNeverLooksComplete() {
         String name = "orders/" + "\u6ce8\u6587".repeat(30) + "/17";
         View view = view(lock(name, "web-2:123456", "s1", "s2"), lock("b", "web-2:123456", "s2", "s1"));
         TopFrame frame = new TopFrame(view, new Search(""), Optional.empty());

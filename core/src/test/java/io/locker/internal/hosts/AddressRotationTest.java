@@ -37,7 +37,7 @@ final class AddressRotationTest {
     }
 
     @Test
-    void theAddressesOfANameTakeItsPlace() {
+    void aHostNameIsReplacedByItsAddresses() {
         assertThat(resolveTo(at(1), at(2))).containsExactly(at(1), at(2), HostAddress.of(LITERAL));
     }
 

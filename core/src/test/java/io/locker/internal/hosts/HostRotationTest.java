@@ -59,7 +59,7 @@ final class HostRotationTest {
     }
 
     @Test
-    void aRoundThatStartsLateMakesOneAttempt() {
+    void oneHostIsTriedEvenIfTheDeadlineHasPassed() {
         Round<String, IOException> round = hosts.round(now - SECOND);
 
         assertThat(round.next()).isTrue();

@@ -15,7 +15,7 @@ final class SeparateServersTest {
     /** The responses are those of the hosts a and b in turn. */
     @ParameterizedTest
     @CsvSource({"x y x y, 1", "x x, 0", "x replica, 0", "down y, 0", "x y replica y, 0"})
-    void onlyTwoLastingIdentitiesAreAFinding(String responses, int findings) {
+    void hostsAreReportedOnlyIfTheirServerIdsDifferConsistently(String responses, int findings) {
         Iterator<String> next = List.of(responses.split(" ", -1)).iterator();
         Checkup checkup = new Checkup(Clock.systemUTC());
 

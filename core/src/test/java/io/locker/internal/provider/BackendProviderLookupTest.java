@@ -60,7 +60,7 @@ final class BackendProviderLookupTest {
     }
 
     @Test
-    void aMistypedSchemeGetsTheNearestAndAnyOtherAHint() {
+    void aMistypedSchemeGetsASuggestionAndAnUnknownOneAHint() {
         assertThatThrownBy(() -> Locker.open("memroy:")).hasMessageEndingWith("] nearest=memory");
         assertThatThrownBy(() -> Locker.open("absent:")).hasMessageContaining("] hint=add the backend's dependency");
     }

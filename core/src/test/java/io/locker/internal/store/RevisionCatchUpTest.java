@@ -22,7 +22,7 @@ class RevisionCatchUpTest {
     }
 
     @Test
-    void anOvertakenResponseCausesNoWrite() {
+    void anOutOfOrderResponseCausesNoWrite() {
         revisions.observe(5, 10);
         revisions.observe(5, 7);
 

@@ -137,7 +137,7 @@ class FileGuardTest {
         }
 
         @Test
-        void aNameThatLeadsElsewhereIsRefused() {
+        void aNameThatLeavesTheDirectoryIsRefused() {
             for (String name : new String[] {"../a", "a/b", "/a", ".", "..", ".guard", ".guard/lock-1", "a/"}) {
                 assertThatThrownBy(() -> write(name, FIVE)).as(name).isInstanceOf(IllegalArgumentException.class);
             }

@@ -103,7 +103,7 @@ abstract class HttpGuardContract {
 
     @Test
     @DetectsKnownFault({"A10", "U3"})
-    void aLowerTokenIsAnsweredWithTheGreatest() throws Exception {
+    void aLowerTokenGets412AndTheGreatestTokenSeen() throws Exception {
         serve();
         send(put("a", "late"), "9007199254740995000");
 
@@ -251,7 +251,7 @@ abstract class HttpGuardContract {
     }
 
     @Test
-    void aRefusalAtTheResourceItselfIsAnswered() throws Exception {
+    void aStaleTokenExceptionFromTheHandlerBecomes412() throws Exception {
         serve(new MemoryTokens(), LONG, (method, thing, body) -> {
             throw new StaleTokenException(new Offer("table", new FencingToken(5)), new FencingToken(7));
         });

@@ -170,7 +170,7 @@ abstract class GuardedConnectionTests extends JdbcCleanUpTests {
     }
 
     @Test
-    void everyOrderOfTwoViewsIsSafe() throws Exception {
+    void everyInterleavingOfTwoGuardedConnectionsIsSafe() throws Exception {
         for (int level : kind.levels()) {
             TransactionInterleaving duel = new TransactionInterleaving(connections, level, (connection, offer) -> {}) {
                 @Override

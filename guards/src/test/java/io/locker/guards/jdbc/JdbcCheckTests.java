@@ -102,7 +102,7 @@ abstract class JdbcCheckTests extends JdbcGuardTestBase {
     }
 
     @Test
-    void aTransactionThatRollsBackHasNotShownItsToken() throws SQLException {
+    void aRolledBackTransactionDoesNotRecordItsToken() throws SQLException {
         try (Connection connection = begin()) {
             guard.check(connection, new Offer("a", SIX));
             connection.rollback();
@@ -187,7 +187,7 @@ abstract class JdbcCheckTests extends JdbcGuardTestBase {
     }
 
     @Test
-    void everyOrderOfTwoTransactionsIsSafe() throws Exception {
+    void everyInterleavingOfTwoTransactionsIsSafe() throws Exception {
         for (int level : kind.levels()) {
             TransactionInterleaving duel = new TransactionInterleaving(connections, level, guard::check);
             for (String order : TransactionInterleaving.orders()) {
@@ -207,7 +207,7 @@ abstract class JdbcCheckTests extends JdbcGuardTestBase {
 
     /** What a transaction read before its check may be old, but not what lets it in. */
     @Test
-    void everyOrderIsSafeAlsoWhenBothHaveReadBefore() throws Exception {
+    void everyInterleavingIsSafeEvenIfBothTransactionsReadFirst() throws Exception {
         List<Integer> strict = kind.levels()
                 .subList(kind.levels().size() == 1 ? 0 : 1, kind.levels().size());
         for (int level : strict) {

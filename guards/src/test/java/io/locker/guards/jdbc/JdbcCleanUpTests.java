@@ -69,7 +69,7 @@ abstract class JdbcCleanUpTests extends JdbcCheckTests {
     }
 
     @Test
-    void aRefusalThatIsCommittedLetsNothingInLater() throws SQLException {
+    void committingAfterARefusalDoesNotAdmitTheStaleToken() throws SQLException {
         writtenLongAgo("old", SIX);
         guard.cleanUp(connections, DAY);
         try (Connection connection = begin()) {
@@ -138,7 +138,7 @@ abstract class JdbcCleanUpTests extends JdbcCheckTests {
     /** E: the late writer checks, writes, commits. C: the clean-up removes, commits. */
     @Test
     @DetectsKnownFault({"A10"})
-    void inEveryOrderALateWriterIsRefused() throws Exception {
+    void aLateWriterIsRefusedInEveryInterleaving() throws Exception {
         for (int level : kind.levels()) {
             for (String order : new String[] {
                 "EEECC", "EECEC", "EECCE", "ECEEC", "ECECE", "ECCEE", "CEEEC", "CEECE", "CECEE", "CCEEE"

@@ -86,7 +86,7 @@ class PostgresPartitionTest {
     }
 
     @Test
-    void noTokenTruncatesAPartition() throws SQLException {
+    void truncatingAPartitionIsRefusedEvenWithAToken() throws SQLException {
         TestDatabase.execute(connections, SCRIPT, SCRIPT);
 
         for (String table : new String[] {"orders", "orders_0", "orders_1", "orders_1_0"}) {

@@ -138,7 +138,7 @@ class PostgresTriggerTest {
     }
 
     @Test
-    void aRowThatMovesIsCheckedAtBothEnds() throws SQLException {
+    void anUpdateOfTheKeyIsCheckedAgainstTheNewResourceToo() throws SQLException {
         with(SIX, "insert into orders values ('44', 'six')");
         with(SIX, "delete from orders where id = '44'");
 
@@ -146,7 +146,7 @@ class PostgresTriggerTest {
     }
 
     @Test
-    void noTokenTruncatesTheTable() throws SQLException {
+    void truncatingTheTableIsRefusedEvenWithAToken() throws SQLException {
         assertRefused(PostgresTrigger.MISSING, SIX, "truncate orders");
     }
 

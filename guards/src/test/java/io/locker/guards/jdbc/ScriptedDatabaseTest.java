@@ -79,7 +79,7 @@ final class ScriptedDatabaseTest {
     }
 
     @Test
-    void aCheckGoesOnOnlyIfItsTransactionSurvivesADuplicate() throws SQLException {
+    void aCheckContinuesAfterADuplicateKeyUnlessItWasRolledBack() throws SQLException {
         SQLException duplicate = new SQLException("", "23000", 2627);
         guard.check(connection(SQL_SERVER, 0, List.of(), duplicate, List.of(1L), 1), OFFER);
 

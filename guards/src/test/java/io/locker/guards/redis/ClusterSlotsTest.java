@@ -15,7 +15,7 @@ class ClusterSlotsTest {
     }
 
     @Test
-    void onlyWhatStandsInTheFirstBracesCounts() {
+    void onlyTheTextInTheFirstBracesDeterminesTheSlot() {
         assertThat(ClusterSlots.of("a{foo}b{bar}")).isEqualTo(ClusterSlots.of("foo"));
         assertThat(ClusterSlots.of("a{}foo")).isNotEqualTo(ClusterSlots.of("")).isNotEqualTo(ClusterSlots.of("foo"));
         assertThat(ClusterSlots.of("{a{b}c}")).isEqualTo(ClusterSlots.of("a{b"));

@@ -56,7 +56,7 @@ final class LongRedisCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hset", "ZADD"})
-    void pairsStayTogetherAndAreCounted(String command) {
+    void aSplitCommandKeepsPairsTogetherAndSumsTheResults(String command) {
         assertThat(guard.run(offer, RedisCommand.of(command, key, numbers(10_000))))
                 .isEqualTo(5_000L);
     }

@@ -243,7 +243,7 @@ abstract class RedisGuardContract {
 
     @Test
     @DetectsKnownFault({"H1", "U8"})
-    void littleIsLeftOfManyResources() {
+    void aCleanUpRemovesTheTokensOfOldResources() {
         if (!Boolean.getBoolean("test.full")) {
             guard = new RedisGuard(skippingUnusedSlots(client()), prefix, DAY);
         }

@@ -60,7 +60,7 @@ class WithLockTest(private val locks: TestLocker) {
     }
 
     @Test
-    fun aGrantThatMeetsTheCancellationIsReleased() = runBlocking {
+    fun aGrantThatRacesWithTheCancellationIsReleased() = runBlocking {
         val other = locks.holdElsewhere("a")
         val job = launch(start = UNDISPATCHED) { lock.withLock { error("It was cancelled.") } }
         other.close()

@@ -127,7 +127,7 @@ final class JtaDataSourceTest {
     }
 
     @Test
-    void aClientFollowsOneThatSelectedThePortableStore() throws Exception {
+    void aClientUsesThePortableStoreThatAnotherHasCreated() throws Exception {
         openPostgresPool();
         for (String selection : List.of(" store=portable", "")) {
             Settings settings =

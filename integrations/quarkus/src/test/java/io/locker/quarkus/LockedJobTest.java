@@ -119,7 +119,7 @@ class LockedJobTest {
     }
 
     @Test
-    void whatCannotWorkFailsTheBuild() {
+    void anInvalidJobDeclarationFailsTheBuild() {
         LockerExtension extension = new LockerExtension();
         assertThat(extension.jobProblemsOf(Jobs.class)).isEmpty();
         assertThat(extension.jobProblemsOf(Misused.class))

@@ -188,7 +188,7 @@ final class LockedTest {
     }
 
     @Test
-    void aNewTransactionReleasesTheLockBeforeTheCallersEnds() throws Exception {
+    void aNewTransactionReleasesTheLockBeforeTheOuterOneEnds() throws Exception {
         calls.inNewTransaction(() -> {
             calls.call("requiresNew", () -> null);
             return assertThat(test.isLocked("order")).isFalse();
@@ -233,7 +233,7 @@ final class LockedTest {
     }
 
     @Test
-    void aTransactionThatMovesOnTakesItsLockAlong() throws Exception {
+    void aTransactionResumedOnAnotherThreadKeepsItsLock() throws Exception {
         Narayana.MANAGER.begin();
         calls.call("joining", () -> null);
         Transaction moved = Narayana.MANAGER.suspend();
@@ -334,7 +334,7 @@ final class LockedTest {
     }
 
     @Test
-    void aFutureBehindAnotherReturnTypeIsRefused() {
+    void aReturnedFutureIsRefusedUnlessTheMethodDeclaresIt() {
         assertThatThrownBy(() -> calls.call("plain", CompletableFuture::new))
                 .hasMessageStartingWith("The method is asynchronous");
 

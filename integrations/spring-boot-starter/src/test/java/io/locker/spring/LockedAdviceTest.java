@@ -126,7 +126,7 @@ class LockedAdviceTest {
     }
 
     @Test
-    void aNewTransactionReleasesBeforeTheCallersEnds() {
+    void aNewTransactionReleasesTheLockBeforeTheOuterOneEnds() {
         new TransactionTemplate(application.bean(DataSourceTransactionManager.class)).executeWithoutResult(caller -> {
             assertThat(orders.isProtected(null)).isTrue();
             assertThat(locks.isLocked("a")).isFalse();
@@ -167,7 +167,7 @@ class LockedAdviceTest {
     }
 
     @Test
-    void anUndeclaredPublisherIsRefused() {
+    void aReturnedPublisherIsRefusedUnlessTheMethodDeclaresIt() {
         assertThatThrownBy(() -> orders.untyped(() -> ResponseEntity.ok(Flux.just(1))))
                 .hasMessageContaining("outlast");
     }

@@ -97,7 +97,7 @@ class LockedFutureAndPublisherTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"future", "mono"})
-    void workThatFailsReleasesFirst(String kind) {
+    void theLockIsReleasedBeforeAFailureIsReported(String kind) {
         CompletableFuture<String> outcome = start(kind);
         work.completeExceptionally(new ArithmeticException());
         assertThatThrownBy(outcome::join).hasCauseInstanceOf(ArithmeticException.class);

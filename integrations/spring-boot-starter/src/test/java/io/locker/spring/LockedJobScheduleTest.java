@@ -91,7 +91,7 @@ class LockedJobScheduleTest {
     }
 
     @Test
-    void ticksThatRanEarlyAreSkippedLoudlyUntilForgotten() throws InterruptedException {
+    void ticksThatRanEarlyAreSkippedWithAWarningUntilTheJobIsReset() throws InterruptedException {
         Instance ahead = cluster.start(Hourly.class);
         IntStream.range(0, 9).forEach(hour -> ahead.scheduler().tick());
         ahead.context().close();

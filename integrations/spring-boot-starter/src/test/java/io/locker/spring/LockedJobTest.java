@@ -323,7 +323,7 @@ class LockedJobTest {
                 Computed.class,
                 Reactive.class
             })
-    void whatCannotWorkIsRefusedAtTheStart(Class<?> bean) {
+    void anInvalidJobDeclarationFailsTheStart(Class<?> bean) {
         assertThatThrownBy(() -> cluster.start(bean))
                 .hasMessageContainingAll("@LockedJob cannot", bean.getName() + ".run");
     }
@@ -371,7 +371,7 @@ class LockedJobTest {
     }
 
     @Test
-    void theRunAfterADeadOneWarnsOnce() throws InterruptedException {
+    void theNextRunWarnsOnceThatThePreviousRunDied() throws InterruptedException {
         LockJob.of(cluster.locks.locker().job("job")).newRun(Optional::empty).recordStart(new FencingToken(1));
         cluster.start(Hourly.class);
         LoggedWarnings log = new LoggedWarnings("io.locker.jobs");
@@ -390,7 +390,7 @@ class LockedJobTest {
     }
 
     @Test
-    void aDisguisedTaskFailsTheStart() {
+    void aTaskWrapperThatHidesTheJobsMethodFailsTheStart() {
         assertThatThrownBy(() -> cluster.start(Hourly.class, Disguising.class))
                 .hasMessageContainingAll("Hourly.run", "toString()");
     }

@@ -122,7 +122,7 @@ class LockedJpaCallerTest {
     }
 
     @Test
-    void aChangeOfAnEntityThatArrivesUnnoticedFailsIfItIsStale() {
+    void changingAStaleEntityReachedThroughAFieldFails() {
         Field field = new Field();
         for (Runnable change : List.<Runnable>of(
                 () -> field.get().total++, () -> field.get().counts.merge("k", 1, Integer::sum))) {

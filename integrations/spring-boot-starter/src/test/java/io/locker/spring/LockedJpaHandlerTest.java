@@ -288,7 +288,7 @@ class LockedJpaHandlerTest {
     }
 
     @Test
-    void aLockThatTheUserNamesPrecedesTheModel() throws Exception {
+    void aLockNamedAfterThePrincipalIsTakenBeforeModelBinding() throws Exception {
         assertThat(answer(post("/own?id=7"))).isEqualTo("true");
     }
 
@@ -329,7 +329,7 @@ class LockedJpaHandlerTest {
     }
 
     @Test
-    void aFutureKeepsTheLockAndItsResultNeedsNone() throws Exception {
+    void aFutureKeepsTheLockButTheAsyncDispatchDoesNotTakeIt() throws Exception {
         CompletableFuture<String> work = new CompletableFuture<>();
         var started = mvc.perform(postWith("/future", request -> request.setAttribute("work", work)))
                 .andReturn();

@@ -113,7 +113,7 @@ class LockedTest {
     }
 
     @Test
-    void argumentsAreTextAndMustNameSomething() {
+    void argumentsAreNotEvaluatedAndMustHaveAUsableText() {
         assertThat(orders.change("#{1+1}", () -> locks.isLocked("orders/#{1+1}")))
                 .isTrue();
         assertThat(orders.change(

@@ -100,7 +100,7 @@ class LockedTransactionTest {
 
     /** Spring Data Redis commits there. */
     @Test
-    void theLockOutlastsWhatOthersDoAfterTheCompletion() {
+    void theLockIsHeldDuringOtherAfterCompletionCallbacks() {
         List<Boolean> locked = new ArrayList<>();
         outer.executeWithoutResult(transaction -> counter.increment(
                 () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {

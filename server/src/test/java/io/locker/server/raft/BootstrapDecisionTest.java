@@ -88,7 +88,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void aLoneFounderThatWasCalledWaitsForALeader() {
+    void aSingleFounderWaitsForALeaderIfAnotherNodeContactsIt() {
         BootstrapDecision alone = new BootstrapDecision(new NodeIdentity(SELF, 30, 0, Map.of()), List.of(SELF), true);
         assertThat(alone.evaluateCaller("a:1", Map.of())).isEmpty();
         assertThat(alone.evaluateCaller("a:1", round(member("a:1", Activity.FOLLOWS, Map.of()))))

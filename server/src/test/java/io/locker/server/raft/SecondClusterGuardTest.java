@@ -68,7 +68,7 @@ final class SecondClusterGuardTest {
     }
 
     @Test
-    void aLeaderThatCountsTheNodeStopsItUntilTheFileIsDeleted() throws IOException {
+    void aNodeThatAnotherClusterListsStopsUntilItsMarkerIsDeleted() throws IOException {
         callerSays(Activity.LEADS, "locker", 20, SELF, "b:1:20", "c:1:30");
 
         assertThat(start().admits(CALLER)).isFalse();
@@ -103,25 +103,25 @@ final class SecondClusterGuardTest {
     }
 
     @Test
-    void aNodeWithoutAMajorityIsOnlyRefused() {
+    void aCallerWithoutAMajorityIsRefusedButDoesNotStopTheNode() {
         callerSays(Activity.FOLLOWS, "locker", 20, SELF, "b:1:20");
         assertOnlyRefused();
     }
 
     @Test
-    void aLeaderThatTriesToAddTheNodeIsOnlyRefused() {
+    void aLeaderThatTriesToAddTheNodeDoesNotStopIt() {
         callerSays(Activity.LEADS, "locker", 0, CALLER);
         assertOnlyRefused();
     }
 
     @Test
-    void aRestoredClusterThatListsTheNodeIsOnlyRefused() {
+    void aRestoredClusterThatListsTheNodeDoesNotStopIt() {
         callerSays(Activity.LEADS, "second", 0, SELF, CALLER, "c:1");
         assertOnlyRefused();
     }
 
     @Test
-    void aCallerThatCannotReportItsStatusIsOnlyRefused() {
+    void aCallerThatCannotReportItsStatusDoesNotStopTheNode() {
         answer = CompletableFuture.completedFuture(Optional.empty());
         assertOnlyRefused();
     }

@@ -20,7 +20,7 @@ final class AnswersTest {
     }
 
     @Test
-    void aBackendThatClaimsNothingHasFindingsButNoSoundAnswer() {
+    void aQuestionThatTheBackendDoesNotCoverIsNeverReportedSound() {
         Stream.of(Check.values()).forEach(check -> checkup.sound(check, "Fine."));
         assertThat(Question.values()).allMatch(question -> status(question) == Status.NOT_CHECKED);
 
@@ -43,7 +43,7 @@ final class AnswersTest {
     }
 
     @Test
-    void aViewChangesTheQuestionOfAResultButNotItsCheck() {
+    void aFindingCanBeAssignedToAnotherQuestionAndKeepsItsCheck() {
         checkup.about(Question.DELETION).finding(Check.CAPACITY, "Evicts.", Guarantee.LINEARIZABLE, "Stop it.");
 
         assertThat(Question.values())

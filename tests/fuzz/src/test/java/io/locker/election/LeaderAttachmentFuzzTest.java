@@ -25,7 +25,7 @@ class LeaderAttachmentFuzzTest {
 
     @MethodSource("notes")
     @FuzzTest
-    void areReadOrIgnored(byte[] bytes) {
+    void anyInputIsReadOrIgnored(byte[] bytes) {
         read(new String(bytes, StandardCharsets.UTF_8))
                 .ifPresent(note -> RefusalChecks.checkSame(Optional.of(note), read(note.encode())));
     }

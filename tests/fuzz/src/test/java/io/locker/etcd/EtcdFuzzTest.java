@@ -34,7 +34,7 @@ class EtcdFuzzTest {
 
     @MethodSource("texts")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         String text = new String(bytes, UTF_8);
         try {
             assertThat(EtcdAddress.of(BackendUri.parse(text)).endpoints()).allMatch(member -> member.getHost() != null);

@@ -22,7 +22,7 @@ class DocumentDeltaFuzzTest {
 
     @MethodSource("answers")
     @FuzzTest
-    void areRestoredOrReadAgain(byte[] bytes) {
+    void anyDeltaIsAppliedOrIgnored(byte[] bytes) {
         DocumentCache cache = new DocumentCache(run -> "0", 0);
         for (String said : List.of(
                 "locker 1\nwait ä/1 shared 1\nwait s/2 shared 2\n",

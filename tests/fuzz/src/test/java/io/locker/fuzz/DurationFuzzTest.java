@@ -20,7 +20,7 @@ class DurationFuzzTest {
 
     @MethodSource("durations")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         DurationParser.parse(new String(bytes, StandardCharsets.UTF_8), TimeUnit.SECONDS)
                 .map(Duration::toMillis)
                 .ifPresent(millis -> RefusalChecks.checkSame(

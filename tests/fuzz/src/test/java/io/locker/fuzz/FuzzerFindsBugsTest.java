@@ -45,22 +45,22 @@ class FuzzerFindsBugsTest {
     }
 
     @Test
-    void aFieldThatIsForgottenIsFoundInMessages() throws Exception {
+    void theFuzzerFindsADroppedFieldByMutatingMessages() throws Exception {
         finds("io.locker.wire.BuggyCallFuzzTarget", "It is another after it was written and read.");
     }
 
     @Test
-    void aFieldThatIsForgottenIsFoundInBytes() throws Exception {
+    void theFuzzerFindsADroppedFieldByMutatingBytes() throws Exception {
         finds("io.locker.wire.BuggyCallBytesFuzzTarget", "It is another after it was written and read.");
     }
 
     @Test
-    void aRequestThatFailsIsFoundFromOneThatDoesNot() throws Exception {
+    void theFuzzerMutatesAValidRequestIntoOneThatFails() throws Exception {
         finds("io.locker.server.http.BuggyRequestFuzzTarget", "The refusal blames nobody, or is no sentence.");
     }
 
     @Test
-    void aFactThatIsForgottenIsFoundInText() throws Exception {
+    void theFuzzerFindsAFieldThatTheTextCodecDrops() throws Exception {
         finds("io.locker.statemachine.BuggyDocumentFuzzTarget", "It is another after it was written and read.");
     }
 }

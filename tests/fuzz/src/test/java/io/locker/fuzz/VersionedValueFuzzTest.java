@@ -38,7 +38,7 @@ class VersionedValueFuzzTest {
 
     @MethodSource("values")
     @FuzzTest
-    void isReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         String value = new String(bytes, UTF_8);
         VirtualTime time = new VirtualTime();
         MemoryVersionedServer server = new MemoryVersionedServer(time, MemoryVersionedServer.Feature.CLOCK);

@@ -25,7 +25,7 @@ class WakeUpMessageFuzzTest {
 
     @MethodSource("records")
     @FuzzTest
-    void isReadOrIgnored(byte[] bytes) {
+    void anyInputIsReadOrIgnored(byte[] bytes) {
         String text = "lock\n" + new String(bytes, StandardCharsets.UTF_8) + "\n0";
 
         RefusalChecks.checkSame(

@@ -22,7 +22,7 @@ class JobRecordFuzzTest {
 
     @MethodSource("values")
     @FuzzTest
-    void areReadOrIgnored(byte[] bytes) {
+    void anyInputIsReadOrIgnored(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         IntervalCondition.writtenAt(text)
                 .ifPresent(time -> RefusalChecks.checkSame(

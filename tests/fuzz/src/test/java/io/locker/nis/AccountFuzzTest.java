@@ -22,7 +22,7 @@ class AccountFuzzTest {
 
     @MethodSource("lines")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         GecosBucket carrying = new GecosBucket(1, Map.of(text, List.of(text, "")));
         String line = new PasswdEntry("a", 1, 1, carrying.encode()).line("x");

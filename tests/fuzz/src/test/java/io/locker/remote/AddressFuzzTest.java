@@ -29,7 +29,7 @@ class AddressFuzzTest {
 
     @MethodSource("addresses")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         try {
             RemoteAddress.of(BackendUri.parse(text)).nodes().forEach(AddressFuzzTest::comesThrough);

@@ -15,7 +15,7 @@ class BuggyDocumentFuzzTarget {
 
     @MethodSource("documents")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         DocumentChecks.document(
                 new String(bytes, StandardCharsets.UTF_8),
                 lock -> LockDocumentCodec.encode(lock).replaceAll("upgrade .*\n", ""));

@@ -44,7 +44,7 @@ class DocumentFuzzTest {
 
     @MethodSource("documents")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         DocumentChecks.document(text, LockDocumentCodec::encode);
         DocumentChecks.request(text);

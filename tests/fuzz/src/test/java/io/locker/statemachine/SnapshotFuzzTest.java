@@ -38,7 +38,7 @@ class SnapshotFuzzTest {
 
     @MethodSource("snapshots")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         LockTable table;
         try {
             table = read(bytes);

@@ -14,7 +14,7 @@ class BuggyCallBytesFuzzTarget {
 
     @MethodSource("frames")
     @FuzzTest
-    void comeThroughOrAreRefused(byte[] frame) {
+    void anyInputSurvivesARoundTripOrIsRefused(byte[] frame) {
         try {
             Proto.Calls.parseFrom(frame)
                     .getCallsList()

@@ -18,7 +18,7 @@ class BuggyCallFuzzTarget {
     }
 
     @FuzzTest
-    void comesThroughOrIsRefused(@NotNull Proto.Call call) {
+    void anyInputSurvivesARoundTripOrIsRefused(@NotNull Proto.Call call) {
         WireChecks.call(call, BuggyCallFuzzTarget::forgetful);
     }
 }

@@ -25,7 +25,7 @@ class CallBytesFuzzTest {
 
     @MethodSource("frames")
     @FuzzTest
-    void comeThroughOrAreRefused(byte[] frame) {
+    void anyInputSurvivesARoundTripOrIsRefused(byte[] frame) {
         Proto.Calls calls;
         try {
             calls = Proto.Calls.parseFrom(frame);

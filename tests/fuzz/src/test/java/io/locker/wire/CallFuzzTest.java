@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("ci")
 class CallFuzzTest {
     @FuzzTest
-    void comesThroughOrIsRefused(@NotNull Proto.Call call) {
+    void anyInputSurvivesARoundTripOrIsRefused(@NotNull Proto.Call call) {
         WireChecks.call(call, ServiceCallCodec::write);
     }
 }

@@ -26,7 +26,7 @@ class ServiceMessageBytesFuzzTest {
 
     @MethodSource("frames")
     @FuzzTest
-    void comeThroughOrAreRefused(byte[] frame) {
+    void anyInputSurvivesARoundTripOrIsRefused(byte[] frame) {
         Proto.Words words;
         try {
             words = Proto.Words.parseFrom(frame);

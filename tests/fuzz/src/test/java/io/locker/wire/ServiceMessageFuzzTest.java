@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("ci")
 class ServiceMessageFuzzTest {
     @FuzzTest
-    void comesThroughOrIsRefused(@NotNull Proto.Word word) {
+    void anyInputSurvivesARoundTripOrIsRefused(@NotNull Proto.Word word) {
         WireChecks.word(word, ServiceMessageCodec::write);
     }
 }

@@ -38,7 +38,7 @@ class ZooKeeperFuzzTest {
 
     @MethodSource("texts")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         String text = new String(bytes, UTF_8);
         Stat stat = new Stat();
         stat.setMzxid(1);

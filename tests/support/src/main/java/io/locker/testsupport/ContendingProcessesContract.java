@@ -56,7 +56,7 @@ public abstract class ContendingProcessesContract {
     }
 
     @Test
-    final void holdsStayApartThroughAFreezeAndAKill(@TempDir Path folder) throws Exception {
+    final void holdsNeverOverlapWhenProcessesAreFrozenOrKilled(@TempDir Path folder) throws Exception {
         Path resource = folder.resolve("resource");
         LockTakerProcess frozen = start("frozen");
         LockTakerProcess killed = start("killed");

@@ -98,7 +98,7 @@ public abstract class StoreConnectionContract {
     }
 
     @Test
-    final void aWriteWhoseAnswerIsLostIsUnknownAndNotRepeated() {
+    final void aWriteWithALostResponseHasAnUnknownOutcomeAndIsNotResent() {
         FaultProxy proxy = proxy();
         StoreBackend store = closedLater(open(through(proxy)));
         StoreBackend observer = closedLater(open(address()));

@@ -74,7 +74,7 @@ final class SkippedTestCleanupInterceptorTest {
     }
 
     @Test
-    void aSuiteWithoutItsServerIsSkippedAndNotRed() {
+    void aSuiteWithoutItsServerIsSkippedAndDoesNotFail() {
         TestExecutionSummary log = run(NoServer.class);
 
         assertThat(log.getTestsAbortedCount()).isPositive().isEqualTo(log.getTestsFoundCount());
@@ -87,7 +87,7 @@ final class SkippedTestCleanupInterceptorTest {
     }
 
     @Test
-    void aTestThatRanMustTidyUp() {
+    void aFailedCleanUpFailsATestThatRan() {
         assertThat(run(Forgotten.class).getTestsFailedCount()).isOne();
     }
 }

@@ -354,7 +354,7 @@ final class PageInBrowserTest {
     }
 
     @Test
-    void thePageClaimsNoMoreThanItHasRead() {
+    void thePageSaysWhenItHasNotReadAllLocks() {
         page.isDown = true;
         page.isEndless = true;
         open("");

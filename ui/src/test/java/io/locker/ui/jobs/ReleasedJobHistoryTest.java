@@ -50,7 +50,7 @@ final class ReleasedJobHistoryTest {
             "locker runs/1 job\n0 9 0 1 6 f:6\n0 9 0 137 4 d:4\n0 9 0 143 3 c:3\n0 9 0 127 2 b:2\n0 9 0 0 1 a:1";
 
     @Test
-    void failuresStayFailuresAfterTheReleaseHasWritten() {
+    void failuresSurviveARewriteByTheReleasedVersion() {
         JobHistory history = JobHistory.decode(REWRITTEN_BY_RELEASE).orElseThrow();
 
         assertThat(history.state()).isEqualTo(JobState.FAILED);
@@ -59,7 +59,7 @@ final class ReleasedJobHistoryTest {
 
     @Test
     @Tag("ci")
-    void theReleaseReadsAndRewritesEveryFinishedRun(@TempDir Path classes) throws Exception {
+    void theReleasedVersionReadsAndRewritesEveryFinishedRun(@TempDir Path classes) throws Exception {
         compileRelease(classes);
         try (URLClassLoader loader = new URLClassLoader(
                 new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {

@@ -24,7 +24,7 @@ final class RunPurposeTest {
     }
 
     @Test
-    void otherBracketsAreText() {
+    void otherTextInBracketsStaysPartOfThePurpose() {
         assertThat(RunPurpose.decode("import [in two steps]")).isEqualTo(new RunPurpose("import [in two steps]", null));
     }
 }

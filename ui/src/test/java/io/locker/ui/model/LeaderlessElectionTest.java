@@ -9,7 +9,7 @@ final class LeaderlessElectionTest {
     private final FakeSource source = rounds.source;
 
     @Test
-    void crossedElectionsAreQuiet() {
+    void clientsThatLeadEachOthersElectionsRaiseNoAlarm() {
         source.elect("x", "a", "b").elect("y", "b", "a");
 
         Overview all = rounds.persisted();

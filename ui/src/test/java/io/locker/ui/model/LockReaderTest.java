@@ -34,7 +34,7 @@ final class LockReaderTest {
     }
 
     @Test
-    void contendedAndOpenedLocksAreReadAheadOfThePass() {
+    void contendedAndViewedLocksAreReadBeforeTheRestOfTheScan() {
         rounds.addLocks(2 * LOCKS_PER_ROUND + 10);
         source.set("a", "holder", "waiter").set("z", "holder");
         rounds.next();

@@ -113,7 +113,7 @@ final class MonitorTest {
     }
 
     @Test
-    void withoutViewersTheRoundsAreSmallerAndRarer() {
+    void withoutViewersTheMonitorReadsFewerLocksLessOften() {
         IntStream.range(0, 3_000).forEach(number -> source.set("lock/" + number, "holder"));
         monitor.keepObserving();
         Await.until("the first round", () -> rounds.get() > 0);

@@ -68,7 +68,7 @@ final class WaitGraphTest {
     }
 
     @Test
-    void chainsOwnThreadsAndDeadWaitersAreNoCycles() {
+    void chainsSelfWaitsAndDeadWaitersAreNotReportedAsCycles() {
         source.set("chain-1", "a", "b").set("chain-2", "b", "c").set("threads", "d", "d");
         source.set("x", "e", "dead").set("y", "dead", "e");
 
@@ -138,7 +138,7 @@ final class WaitGraphTest {
     }
 
     @Test
-    void aNameThatWaitsForSeveralOfItsOwnLocksIsUnclear() {
+    void clientsWithOneNameThatWaitForEachOtherAreASelfWait() {
         source.set("x", "http.1", "http.2").set("y", "http.3", "http.4").set("z", "b", "b.2");
 
         assertThat(rounds.next().graph().selfWaits()).isEmpty();

@@ -11,7 +11,7 @@ final class WaiterHistoryTest {
     private final WaiterHistory history = new WaiterHistory(0);
 
     @Test
-    void aStepHasItsPeakAndAnUnobservedOneHasNothing() {
+    void eachIntervalRecordsItsPeakOrIsEmptyIfUnobserved() {
         history.add(STEP, 7);
         history.add(STEP + 1, 2);
         history.add(3 * STEP, 0);

@@ -97,7 +97,7 @@ final class RoutesTest {
     }
 
     @Test
-    void aCandidateWaitsByDesign() {
+    void aWaitingCandidateDoesNotCountAsContention() {
         var unusedLeader = first.election("scheduler").join("ann");
         await("elections", "\"purpose\":\"ann\"");
         var unusedCandidate = second.election("scheduler").join("bob");

@@ -168,7 +168,7 @@ abstract class OneSetOfLocks {
     }
 
     @Test
-    final void aLookalikeGetsThePortableStore() {
+    final void aServerWithoutTheNativeFunctionsCanUseThePortableStore() {
         assertThatThrownBy(() ->
                         open(StoreKind.NATIVE, target(OtherDriver.LOOKALIKE)).close())
                 .hasMessageContainingAll("lacks functions", "store=portable")
@@ -189,7 +189,7 @@ abstract class OneSetOfLocks {
 
     /** Both clients have found an empty database, and send their first table together. */
     @RepeatedTest(3)
-    final void ofTwoKindsThatStartTogetherExactlyOneSucceeds() throws Exception {
+    final void onlyOneOfANativeAndAPortableStoreIsCreatedInARace() throws Exception {
         CyclicBarrier together = new CyclicBarrier(2);
         ExecutorService threads = Executors.newFixedThreadPool(2);
         try {

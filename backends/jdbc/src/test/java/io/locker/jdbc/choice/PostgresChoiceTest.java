@@ -32,7 +32,7 @@ final class PostgresChoiceTest extends OneSetOfLocks {
     }
 
     @Test
-    void aPortableTableOutsideTheSearchPathGetsNoTwin() throws SQLException {
+    void aPortableTableOutsideTheSearchPathPreventsASecondStore() throws SQLException {
         run("create schema PREFIX_app");
         assertShareLocks(through("other") + "_app." + prefix, portable() + "&currentSchema=" + prefix + "_app");
 

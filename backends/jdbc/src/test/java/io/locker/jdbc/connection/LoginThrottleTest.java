@@ -21,7 +21,7 @@ final class LoginThrottleTest {
     }
 
     @Test
-    void refusedLoginsBackOffAndEachCallerGetsANewAnswer() throws SQLException {
+    void refusedLoginsBackOffAndEachCallerMakesItsOwnAttempt() throws SQLException {
         long start = System.nanoTime();
         for (int i = 1; i <= 5; i++) {
             assertThatThrownBy(() -> throttle.attempt(soon(), this::refuse)).hasMessage("attempt " + i);
@@ -33,7 +33,7 @@ final class LoginThrottleTest {
     }
 
     @Test
-    void aCallerWithoutTimeGetsTheLastFailure() {
+    void aCallerPastItsDeadlineGetsTheLastFailure() {
         assertThatThrownBy(() -> throttle.attempt(soon(), this::refuse)).hasMessage("attempt 1");
 
         assertThatThrownBy(() -> throttle.attempt(System.nanoTime(), this::refuse))

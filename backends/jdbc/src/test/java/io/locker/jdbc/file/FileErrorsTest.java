@@ -42,7 +42,7 @@ final class FileErrorsTest {
     }
 
     @Test
-    void theSentenceComesFirstAndThePathIsNamed() {
+    void theMessageStatesTheProblemAndThenThePath() {
         assertThat(errors.unavailable(new SQLiteException("[text]", SQLiteErrorCode.SQLITE_READONLY_DIRECTORY)))
                 .hasMessageStartingWith("The database file cannot be written;")
                 .hasMessageContaining("path=/locks/locker.db")

@@ -19,7 +19,7 @@ final class LiteralPathDirectoryCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {" ", "\r", " \r", "\u00a0"})
-    void anAddressWithSuchADirectoryIsRefused(String end) throws IOException {
+    void anAddressIsRefusedIfItsUnexpandedPathContainsLocks(String end) throws IOException {
         Path literal = Files.createDirectory(directory.resolve("locks" + end));
         Files.createFile(literal.resolve("locker.db"));
 

@@ -250,7 +250,7 @@ abstract class BatchBehavior {
     }
 
     @Test
-    void aBatchFindsARequestAtEitherEndOfAGroup() {
+    void aBatchSkipsALockWithAPostAtEitherEndOfAGroupOfSwaps() {
         List<Integer> awaited = List.of(15, 16, 63);
         awaited.forEach(i -> post("order/" + i));
 
@@ -344,7 +344,7 @@ abstract class BatchBehavior {
     }
 
     @Test
-    void aLoneCycleTakesFourStatementsOnTables() throws SQLException {
+    void anUnbatchedAcquireAndReleaseTakeFourStatements() throws SQLException {
         long before = count(opened, STATEMENTS);
 
         long revision = swaps.compareAndSet(creation("a")).record().revision();
@@ -354,7 +354,7 @@ abstract class BatchBehavior {
     }
 
     @Test
-    void revisionsRiseInEachFormWhileTheClockIsBehind() {
+    void revisionsRiseForEveryKindOfSwapWhileTheClockIsBehind() {
         long ahead = create("first") + Duration.ofDays(1).toNanos() / 1_000;
         schema.run("update locker_stripe set issued = " + ahead + " where id >= 0");
         try {
@@ -385,7 +385,7 @@ abstract class BatchBehavior {
     }
 
     @Test
-    void noFormWritesIntoATableThatARestoreIsAboutToLoad() {
+    void noSwapWritesIntoATableThatARestoreIsAboutToLoad() {
         String create = schema.run("show create table locker_lock").get(0);
         schema.run("drop table locker_lock", create);
         try {
@@ -572,7 +572,7 @@ abstract class BatchBehavior {
 
     @Test
     @Tag("ci")
-    void anInstallerThatHasLostItsPrivilegeWorksWithout() {
+    void aClientWorksWithoutAProcedureThatItMayNoLongerCreate() {
         MysqlTestSchema own = MysqlTestSchema.empty(server);
         String user = own.database();
         own.run("create user " + user, "grant all on " + user + ".* to " + user);
@@ -594,7 +594,7 @@ abstract class BatchBehavior {
 
     @Test
     @Tag("ci")
-    void aUserThatMayNotExecuteTheProceduresDoesWithout() throws Exception {
+    void aUserThatMayNotExecuteTheBatchProceduresStillTakesLocks() throws Exception {
         String user = restrictedUser();
         schema.run(
                 "revoke execute on " + user + ".* from " + user,
@@ -610,7 +610,7 @@ abstract class BatchBehavior {
     /** Otherwise no client would see that the lock is unused, and its record would stay. */
     @ParameterizedTest
     @ValueSource(strings = {"release", "withdraw"})
-    void theLastOfConcurrentPostsSeesTheOther(String verb) throws Exception {
+    void theLaterOfTwoConcurrentPostsSeesTheEarlier(String verb) throws Exception {
         schema.run("create trigger planted after insert on locker_inbox for each row set @slept = sleep(0.1)");
         List<Integer> seen = new CopyOnWriteArrayList<>();
 

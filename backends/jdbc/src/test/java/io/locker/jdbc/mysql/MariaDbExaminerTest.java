@@ -27,7 +27,7 @@ final class MariaDbExaminerTest extends HealthContract {
     }
 
     @Test
-    void aServerThatSkipsTheDiskIsFound() {
+    void aServerThatDoesNotFlushCommitsIsReported() {
         MysqlTestSchema schema = MysqlTestSchema.empty(TestServers.shared(new MariaDbLaunchConfig()));
 
         assertFinds(schema.address(), "DURABILITY DURABLE .*innodb_flush_log_at_trx_commit=2");
@@ -50,7 +50,7 @@ final class MariaDbExaminerTest extends HealthContract {
     @Test
     @Tag("slow")
     @Plants({Question.RESTART, Question.MEMBER_LOSS})
-    void onlyPlantedSettingsAreFound(@TempDir Path folder) {
+    void onlyUnsafeSettingsAreReported(@TempDir Path folder) {
         TestCertificate made = TestCertificate.make(folder, "san=ip:127.0.0.1");
         try (TestServer server = TestServers.own(new MariaDbLaunchConfig(
                         "--log-bin=log",

@@ -19,7 +19,7 @@ final class MariaDbNeighbourTest extends NeighbourBehavior {
     }
 
     @Test
-    void anUnfitServerIsReportedAtOnceAndKeepsNothing() {
+    void aServerThatRejectsLockersSqlIsReportedAndLeftUnchanged() {
         MysqlTestSchema schema = MysqlTestSchema.empty(TestServers.shared(new MariaDbLaunchConfig()));
         DataSource source = BackendBehavior.opaque(
                 () -> DriverManager.getConnection(schema.jdbcUrl("mariadb") + "&initSql=set sql_mode=ORACLE"));

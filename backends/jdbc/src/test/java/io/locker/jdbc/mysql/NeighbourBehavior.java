@@ -93,7 +93,7 @@ abstract class NeighbourBehavior {
     }
 
     @Test
-    void aWriteToLockedTablesEndsAtTheServerAndNamesTheLock() throws SQLException {
+    void aWriteBlockedByATableLockIsCancelledAndReportsTheCause() throws SQLException {
         takeOnce(schema.address());
         try (StoreBackend store = MysqlTestSchema.open(schema.address(), Duration.ofSeconds(3));
                 Connection dump = schema.connect();
@@ -112,7 +112,7 @@ abstract class NeighbourBehavior {
 
     @Test
     @Tag("ci")
-    void aLossUnderADumpNamesTheTableLock() throws InterruptedException, SQLException {
+    void aHoldLostDuringADumpReportsTheTableLockAsTheCause() throws InterruptedException, SQLException {
         takeOnce(schema.address());
         try (Locker locker = Locker.open(schema.address(), PATIENT.withLease(Duration.ofSeconds(8)));
                 Connection dump = schema.connect();
@@ -144,7 +144,7 @@ abstract class NeighbourBehavior {
     }
 
     @Test
-    void aRefusedLoginTakesOneConnectionAndBreaksNoHandshake() {
+    void aRefusedLoginUsesOnlyOneConnection() {
         try (ProxiedAddress proxied = proxied(schema.address("nobody:wrong"))) {
             assertThatThrownBy(() -> MysqlTestSchema.open(proxied.address(), Await.SOON))
                     .is(REFUSED_LOGIN)
@@ -155,7 +155,7 @@ abstract class NeighbourBehavior {
     }
 
     @Test
-    void aWriteToANewTableWithoutItsMarkerFailsForNow() {
+    void aWriteFailsWhileARestoreAppearsToBeInProgress() {
         MysqlTestSchema own = MysqlTestSchema.empty(server);
         own.installScript(Duration.ofHours(1));
         try (StoreBackend store = own.openWithQuietPeriod(Duration.ofHours(1))) {

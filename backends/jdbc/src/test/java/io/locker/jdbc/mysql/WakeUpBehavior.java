@@ -151,7 +151,7 @@ abstract class WakeUpBehavior {
 
     /** A slow turn also has polls, so the cheapest one counts. */
     @Test
-    void aTurnTakesAtMostSixRequestsAndNoRead() {
+    void aHandOverTakesAtMostSixRequestsAndNoRead() {
         try (Locker holder = Locker.open(schema.address(), PATIENT);
                 Locker waiter = client(4)) {
             Await.until("a turn is that cheap", () -> {

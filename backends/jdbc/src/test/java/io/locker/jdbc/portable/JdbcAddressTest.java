@@ -175,7 +175,7 @@ final class JdbcAddressTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aMissingSchemaIsALastingFailure(boolean h2) {
+    void aMissingSchemaIsAPermanentFailure(boolean h2) {
         try (TestDatabase database = h2 ? TestDatabase.h2() : TestDatabase.hsqldb()) {
             String address = new TestDatabase(database.url(), "nope.shop").address();
 
@@ -237,7 +237,7 @@ final class JdbcAddressTest {
     }
 
     @Test
-    void doctorSaysThatMemoryExcludesNoOtherProcess() {
+    void doctorWarnsThatAnInMemoryDatabaseIsLocalToOneProcess() {
         try (TestDatabase database = TestDatabase.h2()) {
             takeOnce(database.address());
             Examination examination = Examination.of(PROVIDER, database.address());

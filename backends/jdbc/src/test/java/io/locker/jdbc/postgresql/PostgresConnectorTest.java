@@ -87,7 +87,7 @@ final class PostgresConnectorTest {
 
     @Test
     @Tag("ci")
-    void aClientPassesADeadAddressAndAStandbyOfOneName(@TempDir Path folder) throws Exception {
+    void aClientSkipsTheDeadAndStandbyAddressesOfAHostName(@TempDir Path folder) throws Exception {
         try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN);
                 TestServer standby = TestServers.own(PostgresLaunchConfig.PLAIN.standbyOf(primary));
                 NamedHost host = new NamedHost(folder, standby.port(), primary.port());

@@ -47,7 +47,7 @@ final class PostgresExaminerTest extends HealthContract {
 
     @Test
     @Plants(Question.RESTART)
-    void onlyPlantedSettingsAreFound() {
+    void onlyUnsafeSettingsAreReported() {
         try (TestServer server = TestServers.own(SOUND)) {
             PostgresTestSchema schema = PostgresTestSchema.on(server);
             set(schema, "synchronous_commit", "off");

@@ -138,7 +138,7 @@ final class PostgresNeighbourTest {
     /** A session without a channel may belong to a release that would rely on an unconfirmed grant. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void waitsForAMissingStandbyAreEndedOrCounted(boolean allClientsConfirm) {
+    void writesThatWaitForAMissingStandbyDoNotPileUp(boolean allClientsConfirm) {
         String waiting = "select pid from pg_stat_activity where wait_event = 'SyncRep'";
         try (TestServer primary = TestServers.own(PostgresLaunchConfig.PLAIN)) {
             PostgresTestSchema place = PostgresTestSchema.on(primary);

@@ -67,7 +67,7 @@ final class PostgresSessionTest {
     }
 
     @Test
-    void aHeartbeatThatWaitedPastItsTimeIsTooLate() throws Exception {
+    void aHeartbeatBlockedBeyondTheLeaseDoesNotRenewTheSession() throws Exception {
         Duration timeToLive = Duration.ofSeconds(1);
         try (StoreBackend store = PostgresTestSchema.open(testSchema.address(), LONG);
                 Connection other = testSchema.connect();

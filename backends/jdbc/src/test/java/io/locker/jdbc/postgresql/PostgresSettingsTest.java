@@ -62,7 +62,7 @@ final class PostgresSettingsTest {
     }
 
     @Test
-    void aNarrowEncodingIsRefused() {
+    void aDatabaseEncodingThatCannotStoreEveryNameIsRefused() {
         String database = testSchema.schema() + "_latin";
         testSchema.run("create database " + database + " template template0 encoding 'LATIN1' locale 'C'");
         try {

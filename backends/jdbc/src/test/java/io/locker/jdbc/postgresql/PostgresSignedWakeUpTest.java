@@ -38,7 +38,7 @@ final class PostgresSignedWakeUpTest {
     }
 
     @Test
-    void aSplicedDocumentIsCarriedWholeWithTheInbox() {
+    void aWakeUpCarriesTheWholeRecordAfterAPartialUpdate() {
         String queue = "\nwait a/1 " + "x".repeat(700) + "\nwait b/1 \u00e4\n";
         try (StoreBackend store = openWithSession()) {
             long revision = store.compareAndSet(new Swap(NAME, 0, "first" + queue, Taken.NOTHING, Set.of()))

@@ -29,7 +29,7 @@ final class PostgresWithdrawalTest {
     /** Otherwise no client would see that the lock is unused, and its record would stay. */
     @ParameterizedTest
     @ValueSource(strings = {"withdraw", "release"})
-    void theLastOfConcurrentDeparturesSeesTheOther(String verb) throws Exception {
+    void theLaterOfTwoConcurrentWithdrawalsOrReleasesSeesTheEarlier(String verb) throws Exception {
         try (StoreBackend one = testSchema.open();
                 StoreBackend other = testSchema.open()) {
             // The first write to a schema locks its epoch, which would order the withdrawals.

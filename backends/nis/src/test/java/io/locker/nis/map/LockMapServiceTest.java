@@ -147,7 +147,8 @@ class LockMapServiceTest {
         "0.0.0.0/0, 192.0.2.1, true",
         "0.0.0.0/0, ::2, false"
     })
-    void aSubnetHasTheAddressesOfItsPrefix(String subnet, String address, boolean inside) throws IOException {
+    void aSubnetContainsExactlyTheAddressesWithItsPrefix(String subnet, String address, boolean inside)
+            throws IOException {
         assertThat(Subnet.parse(subnet).contains(InetAddress.getAllByName(address)[0]))
                 .isEqualTo(inside);
     }

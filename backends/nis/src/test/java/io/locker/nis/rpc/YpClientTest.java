@@ -56,7 +56,7 @@ final class YpClientTest {
 
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "The test needs several loopback addresses.")
-    void aClientPassesAnAddressThatRefusesConnections() throws IOException {
+    void aClientSkipsAnAddressThatRefusesConnections() throws IOException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             HostPort name = new HostPort("localhost", server.getLocalPort());
             HostAddress down = new HostAddress(name, new InetSocketAddress("127.0.0.2", 0).getAddress());

@@ -143,7 +143,7 @@ class AnyDatabaseTest {
     }
 
     @Test
-    void anInstanceFollowsOneThatSelectedThePortableStore() {
+    void anInstanceUsesThePortableStoreThatAnotherHasCreated() {
         String server = TestServers.shared(PostgresLaunchConfig.PLAIN).url();
         DataSource postgres = new DriverManagerDataSource("jdbc:" + server.replace("postgres@", ""), "postgres", "");
         String prefix = "portable_" + ProcessHandle.current().pid();

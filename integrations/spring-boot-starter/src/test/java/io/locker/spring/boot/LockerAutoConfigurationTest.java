@@ -195,7 +195,7 @@ class LockerAutoConfigurationTest {
     }
 
     @Test
-    void theEndpointListsByPagesAndBreaks() {
+    void theEndpointListsLocksInPagesAndBreaksThem() {
         runner.withUserConfiguration(TestLockerConfiguration.class)
                 .withPropertyValues("management.endpoints.web.exposure.include=locks")
                 .run(context -> {

@@ -32,7 +32,7 @@ class LockerFactoryTest {
     }
 
     @Test
-    void aLastingFailureStopsTheStartAtOnce() {
+    void aPermanentFailureStopsTheStartAtOnce() {
         BackendUnavailableException lasting = BackendUnavailableException.lasting("It is set up wrongly.", null);
         assertThatThrownBy(() -> openAfter(lasting, ofHours(1))).isSameAs(lasting);
     }

@@ -79,7 +79,7 @@ class RoutingDataSourceTest {
 
     @Test
     @Tag("slow")
-    void aTenantCannotTakeALockThatIsHeldWithoutOne() {
+    void aLockTakenWithoutATenantExcludesCallersWithATenant() {
         try (TestServer server = TestServers.own(PostgresLaunchConfig.PLAIN)) {
             DataSource main = postgres(server, "postgres");
             new JdbcTemplate(main).execute("create database tenant");
@@ -134,7 +134,7 @@ class RoutingDataSourceTest {
     }
 
     @Test
-    void aRouterThatDemandsATenantGivesItsDefault() throws SQLException {
+    void locksUseTheDefaultTargetOfARouterThatRequiresATenant() throws SQLException {
         DataSource router = router(() -> Objects.requireNonNull(currentTenant()), h2("c_tenant"), h2("c_main"));
         enterTenant();
 

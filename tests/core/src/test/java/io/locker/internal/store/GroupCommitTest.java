@@ -195,7 +195,7 @@ final class GroupCommitTest implements GroupCommit.Sender<GroupCommitTest.Write,
     }
 
     @Test
-    void aCallerThatIsShortOfTimeTakesNoOtherWriteAlong() throws Exception {
+    void aCallerNearItsDeadlineDoesNotBatchOtherWrites() throws Exception {
         Write late = new Write("late", NEVER.dividedBy(3));
 
         Await.get(queued(Stream.of(late, new Write("a", NEVER), new Write("b", NEVER)))

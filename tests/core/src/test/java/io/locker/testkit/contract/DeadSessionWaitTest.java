@@ -73,7 +73,7 @@ final class DeadSessionWaitTest {
     @ParameterizedTest
     @MethodSource("backends")
     @DetectsKnownFault("C10")
-    void aNewClientPassesADeadHolderAndADeadWaiter(LockSubject backend) throws Exception {
+    void aNewClientGetsTheLockDespiteADeadHolderAndADeadWaiter(LockSubject backend) throws Exception {
         Client holder = client(backend, SHORT_LEASE);
         Client waiter = client(backend, SHORT_LEASE);
         Hold lost = holder.lock("job").acquire();
@@ -115,7 +115,7 @@ final class DeadSessionWaitTest {
 
     @ParameterizedTest
     @MethodSource("backends")
-    void aLiveHolderKeepsItsLockAndItsWaitersAreNotAwaited(LockSubject backend) throws Exception {
+    void expiryLeavesALiveHolderAloneAndDoesNotCheckItsWaiters(LockSubject backend) throws Exception {
         Hold live = client(backend, Duration.ofSeconds(12)).lock("job").acquire();
         Ticket unused = client(backend, LONG_LEASE).lock("job").takeTicket();
 
@@ -153,7 +153,7 @@ final class DeadSessionWaitTest {
     }
 
     @Test
-    void aClockSparesTheWaitForAHeartbeat() throws Exception {
+    void aBackendWithAClockNeedNotWaitForAHeartbeat() throws Exception {
         for (LockSubject backend : List.of(
                 on(new MemoryLog(TIME)),
                 new VersionedLockSubject(new MemoryVersionedServer(TIME, MemoryVersionedServer.Feature.CLOCK)))) {

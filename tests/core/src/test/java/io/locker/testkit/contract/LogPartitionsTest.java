@@ -136,7 +136,7 @@ final class LogPartitionsTest {
     }
 
     @Test
-    void aPartitionThatCannotBeReachedTakesOnlyItsOwnHolds() throws Exception {
+    void anUnreachablePartitionEndsOnlyItsOwnHolds() throws Exception {
         PausableTime time = new PausableTime(PauseFreeTime.INSTANCE);
         FaultyLog broken = new FaultyLog(logs.get(0).open(), time);
         Locker client = client(

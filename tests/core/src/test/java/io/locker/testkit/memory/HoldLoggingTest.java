@@ -167,27 +167,27 @@ class HoldLoggingTest {
     }
 
     @Test
-    void aForgottenHoldIsLoggedAndStaysTaken() throws Exception {
+    void aLeakedHoldIsLoggedAndKeepsItsLock() throws Exception {
         assertIsFoundForgotten(() -> lock.acquire());
     }
 
     @Test
-    void aForgottenFutureIsAForgottenHold() throws Exception {
+    void aLeakedFutureIsLoggedAsALeakedHold() throws Exception {
         assertIsFoundForgotten(() -> Await.get(lock.acquireAsync()));
     }
 
     @Test
-    void aForgottenViewIsAForgottenHold() throws Exception {
+    void aLeakedJucLockIsLoggedAsALeakedHold() throws Exception {
         assertIsFoundForgotten(() -> lock.asJucLock().lock());
     }
 
     @Test
-    void aForgottenUpgradeIsAForgottenHold() throws Exception {
+    void aLeakedUpgradeIsLoggedAsALeakedHold() throws Exception {
         assertIsFoundForgotten(() -> lock.update().acquire().upgrade());
     }
 
     @Test
-    void holdsOfSeveralLocksAreForgottenWithTheLastOfThem() throws Exception {
+    void aMultiLockHoldCountsAsLeakedOnlyWhenAllItsPartsAre() throws Exception {
         Hold one = several().holds().get(0);
         System.gc();
         Await.always(Duration.ofMillis(100), "one of them is known", () -> {

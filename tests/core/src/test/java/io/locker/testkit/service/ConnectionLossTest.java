@@ -120,7 +120,7 @@ final class ConnectionLossTest {
     }
 
     @Test
-    void aSessionThatTheServiceEndsIsToldAtOnce() throws Exception {
+    void aClientLearnsAtOnceThatTheServiceHasEndedItsSession() throws Exception {
         Hold hold = take(a);
         CompletableFuture<Hold> turn = b.lock("a").acquireAsync();
         Await.until("it waits", () -> b.lock("a").inspect().waiters().size() == 1);
@@ -188,7 +188,7 @@ final class ConnectionLossTest {
     }
 
     @Test
-    void anUncontendedLockCostsOneCallEach() throws Exception {
+    void anUncontendedAcquireAndReleaseTakeOneCallEach() throws Exception {
         PausableTime time = new PausableTime(PauseFreeTime.INSTANCE);
         FaultyService counted = new FaultyService(service.open(), time);
         LockerOptions patient = OPTIONS.withLease(Duration.ofMinutes(2)).withRequestTimeout(Await.SOON);

@@ -111,7 +111,7 @@ final class MemoryServiceTest extends ServiceContract {
         }
 
         @Test
-        void aHeartbeatIsNoCommand() {
+        void aHeartbeatIsNotCountedAsAnAppliedCommand() {
             String session = talk.open(LONG);
             long before = service.applied();
 

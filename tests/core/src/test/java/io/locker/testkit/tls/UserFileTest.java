@@ -34,7 +34,7 @@ final class UserFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void everyMarkedEncodingAndLineBreakGivesTheSameText(Charset charset) throws IOException {
+    void everyByteOrderMarkAndLineBreakGivesTheSameText(Charset charset) throws IOException {
         for (String lineBreak : List.of("\n", "\r\n", "\r")) {
             Path file = file("\ufeffp\u00e4ss \ud83d\udd12" + lineBreak + "two" + lineBreak, charset);
 
@@ -117,7 +117,7 @@ final class UserFileTest {
         "'\"secret\"', in quotes",
         "'# secret|more', several lines"
     })
-    void aSuspiciousPasswordIsKeptAndNamed(String lines, String hint) throws IOException {
+    void aSuspiciousPasswordIsKeptAndGetsAHint(String lines, String hint) throws IOException {
         PasswordFile read = PasswordFile.read(file(lines.replace('|', '\n') + "\n", UTF_8));
 
         assertThat(read.password()).isEqualTo(lines.replace("|more", ""));

@@ -133,12 +133,12 @@ final class PlantedBugTest {
 
     @ParameterizedTest
     @MethodSource({"table", "hosts"})
-    void isFound(PlantedBugSearch search) {
+    void eachPlantedBugIsFound(PlantedBugSearch search) {
         search.runFrom(FIRST_SEEDS.getOrDefault(search.bug(), 0));
     }
 
     @Test
-    void noneIsLeftOut() {
+    void everyPlantedBugIsSearchedFor() {
         assertThat(Stream.of(table(), hosts()).flatMap(List::stream).map(PlantedBugSearch::bug))
                 .containsAll(EnumSet.complementOf(EnumSet.copyOf(PlantedBug.ofServices())));
         assertThat(PlantedBug.values()).hasSizeGreaterThanOrEqualTo(LEAST_BUGS);

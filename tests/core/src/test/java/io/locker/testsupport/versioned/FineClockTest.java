@@ -48,7 +48,8 @@ final class FineClockTest {
     @ParameterizedTest
     @CsvSource({"0, 0, 0", "0, 0, 450", "0, 0, 2900", "0, 0, 4900", "5, 5, 0", "400, 0, 0", "0, 400, 0", "0, 900, 3000"
     })
-    void aMinimumEndsWithinARoundTripAndNeverEarly(int out, int back, int idleMillis) throws InterruptedException {
+    void aMinimumHoldTimeEndsAtMostARoundTripLateAndNeverEarly(int out, int back, int idleMillis)
+            throws InterruptedException {
         try (Locker holder = scene.locker(connect(out, back));
                 Locker next = scene.locker(connect(0, 0))) {
             scene.time.advance(ofMillis(idleMillis));

@@ -70,7 +70,7 @@ final class StoreRunnerTest {
     }
 
     @Test
-    void aStoreWordsATimeoutButDoesNotDecideItsOutcome() throws ExecutionException {
+    void aStoreSuppliesTheMessageOfATimeoutButNotItsType() throws ExecutionException {
         assertThat(timeOut(hang(Kind.WRITE, attempt -> attempt.describeTimeout(StoreRunnerTest::throttled))))
                 .isInstanceOf(OutcomeUnknownException.class)
                 .hasMessage("Throttled.");

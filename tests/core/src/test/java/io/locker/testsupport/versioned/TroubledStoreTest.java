@@ -65,7 +65,7 @@ final class TroubledStoreTest {
     }
 
     @Test
-    void openingGivesUpAfterOneTimeoutOfFailures() {
+    void openingRetriesFailuresOnlyUntilItsTimeout() {
         VersionedStore store = troubled(scene, (writes, applied, timeout) -> {
             scene.time.advance(Duration.ofSeconds(1));
             throw overloaded();

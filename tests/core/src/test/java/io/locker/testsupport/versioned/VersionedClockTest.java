@@ -69,7 +69,7 @@ final class VersionedClockTest {
     }
 
     @Test
-    void aNewClientsFirstTryPassesADeadHolder() throws InterruptedException {
+    void aNewClientsFirstTryGetsTheLockOfADeadHolder() throws InterruptedException {
         VersionedScene scene = new VersionedScene(Feature.CLOCK);
         Map<String, Item> whileHeld;
         long token;
@@ -131,7 +131,7 @@ final class VersionedClockTest {
 
     @ParameterizedTest
     @EnumSource(names = {"CLOCK", "CLOCK_ON_REQUEST"})
-    void oneHeartbeatAfterAJumpForwardMakesASessionSafe(Feature clock) {
+    void oneHeartbeatAfterTheClockJumpsForwardKeepsASessionAlive(Feature clock) {
         VersionedScene scene = new VersionedScene(clock);
         StoreBackend holder = scene.openWithSession("holder", LEASE);
         scene.server.jump(HOUR);

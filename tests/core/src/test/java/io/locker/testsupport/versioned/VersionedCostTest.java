@@ -91,7 +91,7 @@ final class VersionedCostTest {
     }
 
     @Test
-    void onlyThePromptNextPageComesFromAnEarlierScan() {
+    void aScanIsReusedOnlyForANextPageThatIsRequestedSoon() {
         VersionedScene scene = sceneWith(Feature.UNORDERED, 3);
         StoreBackend reader = scene.open();
         List<LockName> all = names(3, 1);

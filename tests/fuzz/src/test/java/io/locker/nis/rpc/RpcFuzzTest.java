@@ -39,7 +39,7 @@ class RpcFuzzTest {
 
     @MethodSource("streams")
     @FuzzTest
-    void areAnsweredOrRefused(byte[] stream) throws IOException {
+    void anyInputIsAnsweredOrRefused(byte[] stream) throws IOException {
         try {
             byte[] message = RecordMarking.read(new ByteArrayInputStream(stream), 4096);
             try {

@@ -36,7 +36,7 @@ class RespFuzzTest {
 
     @MethodSource("streams")
     @FuzzTest
-    void areDecodedOrRefusedHoweverTheyAreSplit(byte[] stream) {
+    void anyInputIsDecodedOrRefusedHoweverItIsSplit(byte[] stream) {
         List<String> whole = decode(stream, RespDecoder.MAX_LINE);
 
         assertThat(decode(stream, stream.length < 256 ? 1 : 61)).isEqualTo(whole);

@@ -25,7 +25,7 @@ class AccessFilesFuzzTest {
 
     @MethodSource("files")
     @FuzzTest
-    void areReadOrRefused(byte[] file) {
+    void anyInputIsReadOrRefused(byte[] file) {
         try {
             AccessRules rules = AccessRules.parse(UserFile.decode(file));
             rules.isMember("writers", "ann");

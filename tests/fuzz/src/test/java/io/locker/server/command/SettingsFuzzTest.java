@@ -38,7 +38,7 @@ class SettingsFuzzTest {
 
     @MethodSource("files")
     @FuzzTest
-    void isReadOrRefused(byte[] file) throws IOException {
+    void anyInputIsReadOrRefused(byte[] file) throws IOException {
         Files.write(FILE, file);
         Map<String, String> environment = Map.of("HOME", "/home/locker");
         try {

@@ -39,7 +39,7 @@ class EntryFuzzTest {
 
     @MethodSource("entries")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         ServerLogEntry entry;
         try {
             entry = ServerLogEntry.decode(bytes);

@@ -36,7 +36,7 @@ class ReplicatedLockTableFuzzTest {
 
     @MethodSource("snapshots")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) throws IOException {
+    void anyInputIsReadOrRefused(byte[] bytes) throws IOException {
         ReplicatedLockTable read = new ReplicatedLockTable();
         try {
             read.load(new ByteArrayInputStream(bytes));

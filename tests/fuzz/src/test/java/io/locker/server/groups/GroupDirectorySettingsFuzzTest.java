@@ -21,7 +21,7 @@ class GroupDirectorySettingsFuzzTest {
 
     @MethodSource("texts")
     @FuzzTest
-    void areReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         RefusalChecks.checkSame(false, NisGroupDirectory.usersOf(text).contains(""));
         try {

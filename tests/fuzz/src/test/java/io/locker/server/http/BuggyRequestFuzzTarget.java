@@ -12,7 +12,7 @@ class BuggyRequestFuzzTarget {
 
     @MethodSource("requests")
     @FuzzTest
-    void isReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         for (String line : RequestByteDecoder.decode(bytes)) {
             HttpChecks.line(line.contains("limit=7") ? "500 The planted mistake." : line);
         }

@@ -15,7 +15,7 @@ class HttpFuzzTest {
 
     @MethodSource("requests")
     @FuzzTest
-    void isReadOrRefused(byte[] bytes) {
+    void anyInputIsReadOrRefused(byte[] bytes) {
         RequestByteDecoder.decode(bytes).forEach(HttpChecks::line);
     }
 }

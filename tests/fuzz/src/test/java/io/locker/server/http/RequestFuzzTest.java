@@ -22,7 +22,7 @@ class RequestFuzzTest {
 
     @MethodSource("requests")
     @FuzzTest
-    void isReadOrRefused(@NotNull String method, @NotNull String uri, byte @NotNull [] body) {
+    void anyInputIsReadOrRefused(@NotNull String method, @NotNull String uri, byte @NotNull [] body) {
         HttpChecks.line(RequestByteDecoder.read(new Arrived(method, uri, "application/json", body, "test")));
     }
 }

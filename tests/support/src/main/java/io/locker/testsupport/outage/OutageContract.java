@@ -306,7 +306,7 @@ public abstract class OutageContract {
 
     @Test
     @Tag("slow")
-    final void everyAddressOfAHostNameIsACandidate(@TempDir Path folder) throws Exception {
+    final void theClientTriesEveryAddressOfAHostName(@TempDir Path folder) throws Exception {
         assumeTrue(acceptsAnyHostName(), "The test cannot give this server another name.");
         runAlone((server, proxied) -> {
             int port = proxied.proxy().port();

@@ -85,7 +85,7 @@ public abstract class ProgressContract {
     }
 
     @Test
-    final void clientsThatLiveForOneCallPassADeadHolder() throws InterruptedException {
+    final void clientsThatLiveForOneCallGetTheLockOfADeadHolder() throws InterruptedException {
         String name = "progress/" + UUID.randomUUID();
         DistantClient holder = client(LockerOptions.defaults().withLease(lease()), NEAR);
         Hold dead = holder.locker().lock(name).acquire();

@@ -17,7 +17,7 @@ final class HealthContractTest extends HealthContract {
     }
 
     @Test
-    void aClaimWithoutAPlantedFaultFails() {
+    void theContractFailsIfACoveredQuestionHasNoPlantedFault() {
         Checkup checkup = quota(0);
         checkup.claim(Question.RESTART);
         assertThatThrownBy(() -> observe(checkup)).hasMessageContaining("each claim has a planted fault");
@@ -32,7 +32,7 @@ final class HealthContractTest extends HealthContract {
     }
 
     @Test
-    void aTestMustSeeAControl() {
+    void aTestMustAlsoObserveTheHealthyCase() {
         observe(quota(9));
         assertThatThrownBy(() -> assertFaultAndControl(Question.SPACE)).hasMessageContaining("the control passes");
     }

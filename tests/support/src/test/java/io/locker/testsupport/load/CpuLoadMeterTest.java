@@ -14,7 +14,7 @@ final class CpuLoadMeterTest {
     Path folder;
 
     @Test
-    void theAverageApproachesTheOtherThreadsForEachProcessor() throws IOException {
+    void theAverageConvergesToTheRunnableThreadsPerProcessor() throws IOException {
         Path statistics = Files.writeString(folder.resolve("stat"), """
                 cpu  30 0 10 500
                 cpu0 10 0 5 250

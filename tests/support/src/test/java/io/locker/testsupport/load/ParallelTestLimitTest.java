@@ -25,7 +25,7 @@ final class ParallelTestLimitTest {
     }
 
     @Test
-    void aQuietTimeLetsNoCrowdStartAtOnce() {
+    void theLimitDoesNotGrowWhileNoTestRuns() {
         for (int step = 0; step < 50; step++) {
             limit.adjust(false);
         }
@@ -34,7 +34,7 @@ final class ParallelTestLimitTest {
     }
 
     @Test
-    void eachStepWithRoomStartsOneMoreAndOverloadReplacesNoneThatEnds() {
+    void theLimitGrowsByOneAtLowLoadAndShrinksUnderOverload() {
         startAllThatMay();
         for (int step = 0; step < 5; step++) {
             limit.adjust(false);

@@ -16,7 +16,7 @@ final class ProgramsTest {
     }
 
     @Test
-    void aVariableNamesOneKindOrSeveralOrAll() {
+    void anEnvironmentVariableHidesOneProgramSeveralOrAll() {
         assertThat(hidden("redis", "redis")).isTrue();
         assertThat(hidden("kafka, redis", "redis")).isTrue();
         assertThat(hidden("all", "redis")).isTrue();
