@@ -13,7 +13,9 @@ import java.util.TreeSet;
 /** The status of this process's claims, from a local replica of the table or from a service's messages. */
 interface ClaimStatusSource {
 
-    /** Returns the status of a claim. If it requests several locks, the first one that knows the claim decides. */
+    /**
+     * Returns the status of a claim. For a claim on several locks, this is its status at the first lock that has it.
+     */
     Reply standing(TableClaim claim);
 
     /** Returns whether the table may still contain the claim, its result, or the notice that its hold was broken. */

@@ -160,7 +160,7 @@ final class LogOutbox {
         return requests.hasUnsent() || !unsent.isEmpty() || !breaks.isEmpty() || hasUnsentRead();
     }
 
-    /** Returns whether a read needs a new entry. It checks only the newest read, which waits for the latest entry. */
+    /** Returns whether a read waits for an entry that has not been sent. Checking the newest read suffices. */
     private boolean hasUnsentRead() {
         return !reads.isEmpty() && reads.lastEntry().getValue() > numbers;
     }
@@ -329,7 +329,7 @@ final class LogOutbox {
                         && command.token() == token);
     }
 
-    /** Passes the replies to one of this participant's own entries to the listener. */
+    /** Handles one of this participant's own entries, and passes the reply for each request in it to the listener. */
     void seen(LogEntry entry, List<Reply> replies, ReplyListener listener) {
         SentEntry sent = unseen.remove(entry.number());
         for (int i = 0; i < replies.size(); i++) {

@@ -20,8 +20,8 @@ final class ReplicaSync {
     private static final long RESTART_DELAY = 5_000_000_000L;
     private static final int MAX_MISMATCHES = 10;
     /**
-     * After this many time slots without a delivery, the participant appends another {@linkplain #needsBarrier
-     * barrier}, in case the log has lost the first.
+     * If the log delivers nothing for this multiple of {@link ParticipantSettings#slot}, the participant appends
+     * another {@linkplain #needsBarrier barrier}, in case the log has lost the first.
      */
     private static final int QUIET_SLOTS = 20;
 
