@@ -167,7 +167,7 @@ class NullArgumentsTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> areNamed() throws InterruptedException {
+    Stream<DynamicTest> theExceptionForANullArgumentNamesTheParameter() throws InterruptedException {
         open();
         return TYPES.stream()
                 .flatMap(type -> Stream.concat(Stream.of(type.getConstructors()), Stream.of(type.getDeclaredMethods())))

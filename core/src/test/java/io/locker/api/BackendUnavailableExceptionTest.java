@@ -64,7 +64,7 @@ final class BackendUnavailableExceptionTest {
     }
 
     @Test
-    void aFailureWithCyclicCausesIsNoRefusedLogin() {
+    void aFailureWithCyclicCausesIsNotARefusedLogin() {
         Exception inner = new Exception("a");
         LockException failure = BackendUnavailableException.lasting("b", new NotPermittedException("c", inner));
         inner.initCause(failure);

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FencingTokenTest {
 
     @Test
-    void knowsItsRevisionAndHandOver() {
+    void aTokenConsistsOfARevisionAndAHandOverCount() {
         FencingToken token = FencingToken.ofRevision(7);
 
         assertThat(token.value()).isEqualTo(7 * 1024);

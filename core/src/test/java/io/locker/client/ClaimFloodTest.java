@@ -89,7 +89,7 @@ final class ClaimFloodTest {
     }
 
     @Test
-    void aGrantWritesNoMoreWithTenTimesTheWaiters() throws Exception {
+    void theDocumentDoesNotGrowWithTenTimesTheWaiters() throws Exception {
         assertThat(longestDocumentWith(10_000)).isLessThan(2 * longestDocumentWith(1_000));
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** How long a holder is said to have had a lock in a store. */
 final class HoldAgeTest {
     @Test
-    void aTimeoutCountsTheTimeSinceTheLastRead() throws Exception {
+    void theHoldTimeInATimeoutIncludesTheTimeSinceTheLastRead() throws Exception {
         VirtualTime time = new VirtualTime();
         time.advance(Duration.ofSeconds(1));
         LockerOptions options =

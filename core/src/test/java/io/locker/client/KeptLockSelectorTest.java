@@ -215,7 +215,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void aBreakSparesTheWaiterThatGotTheLockDuringItsRecall() throws Exception {
+    void aBreakOfAKeptLockDoesNotEndAHoldGrantedMeanwhile() throws Exception {
         Hold hold = borrow();
         try (LockClient third = client(false)) {
             CompletableFuture<Hold> turn = third.lock(NAME, LockMode.EXCLUSIVE).acquireAsync();
@@ -234,7 +234,7 @@ class KeptLockSelectorTest {
 
     @Test
     @Timeout(60)
-    void aWaiterThatLastSawAnotherHolderWakesTheKeeper() throws Exception {
+    void aWaiterWithAStaleRecordStillGetsAKeptLock() throws Exception {
         try (LockClient third = client(false)) {
             Hold earlier = third.lock(NAME, LockMode.EXCLUSIVE).acquire();
             assertThat(other.tryAcquire()).isEmpty();
@@ -348,7 +348,7 @@ class KeptLockSelectorTest {
     }
 
     @Test
-    void keepsNothingWhenOffOrWithLongLeasesOrLimits() throws Exception {
+    void keepsNoLockIfDisabledOrIfTheOptionsPreventIt() throws Exception {
         takeOften(other, USUAL);
         assertThat(isFree()).isTrue();
         for (AcquireOptions options : List.of(

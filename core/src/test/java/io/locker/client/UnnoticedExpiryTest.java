@@ -67,7 +67,7 @@ final class UnnoticedExpiryTest {
     }
 
     @Test
-    void aReleaseReportsThePause() throws Exception {
+    void aReleaseAfterALongPauseReportsTheHoldAsLost() throws Exception {
         Hold hold = lock.acquire();
         pause(2_000);
 

@@ -36,7 +36,7 @@ final class RecentLocksTest {
     }
 
     @Test
-    void locksThatWereUsedBeforeATimeAreLeftOut() {
+    void usedSinceOmitsLocksThatWereLastUsedEarlier() {
         recent.add(job(0), 0);
         recent.add(job(1), 5);
 

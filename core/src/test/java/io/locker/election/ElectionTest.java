@@ -94,7 +94,7 @@ class ElectionTest {
     }
 
     @Test
-    void theClockRevealsALossWhileTheStoreIsSilent() throws Exception {
+    void aLeaderDetectsItsLossByItsOwnClockIfTheStoreIsSilent() throws Exception {
         CompletableFuture<LeadershipEnd> told = new CompletableFuture<>();
         Candidate candidate = joinAndBegin("a", leadership -> told.complete(leadership.awaitEnd()));
         Leadership leadership = lead(candidate);

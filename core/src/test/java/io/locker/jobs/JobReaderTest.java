@@ -39,7 +39,7 @@ final class JobReaderTest {
     private final List<LockName> reads = new ArrayList<>();
 
     @Test
-    void noInterleavingOfSoundRunsLooksLikeADeath() {
+    void noInterleavingOfSuccessfulRunsIsReportedAsACrash() {
         for (int first = 0; first < TWO_RUNS.size(); first++) {
             for (int second = first; second < TWO_RUNS.size(); second++) {
                 for (int third = second; third < TWO_RUNS.size(); third++) {

@@ -344,7 +344,7 @@ class MergePointTest {
     }
 
     @Test
-    void aTimeoutAsksTheBackendOnTheCallersThread() throws Exception {
+    void aTimeoutInspectsTheLockOnTheCallersThread() throws Exception {
         Shop shop = new Shop();
         MergePoint<Integer, Integer> point = point(lock.client("a"), shop);
         CompletableFuture<Integer> first = point.submitAsync(1);
@@ -400,7 +400,7 @@ class MergePointTest {
     }
 
     @Test
-    void operationsThatNobodyCanReadAreLeftToTheirOwner() throws Exception {
+    void anOperationInAnUnknownFormatIsLeftToItsOwner() throws Exception {
         Shop shop = new Shop();
         CompletableFuture<Integer> first = point(lock.client("a"), shop).submitAsync(1);
         shop.awaitBatch();

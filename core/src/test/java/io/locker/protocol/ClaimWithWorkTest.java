@@ -195,7 +195,7 @@ class ClaimWithWorkTest {
     }
 
     @Test
-    void resultsThatMayHaveArrivedAreNotSaidToBeHeldBack() {
+    void resultsThatMayHaveBeenWrittenAreNotReportedAsWithheld() {
         bWaits();
         a.looks();
         a.wants(new LockOperation.Settle(HOLDER, Map.of(WAITER, "3"), true));
@@ -229,7 +229,7 @@ class ClaimWithWorkTest {
     }
 
     @Test
-    void aReleaseLeavesItsValueToAWaiterOfWhichItHadNotHeard() {
+    void aReleaseKeepsTheAttachedValueForAWaiterNotYetSeen() {
         a.acquires(HOLDER, "");
         a.runs();
         a.wants(new LockOperation.Attach(HOLDER, "for-the-next", 0));

@@ -10,7 +10,7 @@ final class LingerDeadlinesTest {
     private final LingerDeadlines lingering = new LingerDeadlines();
 
     @Test
-    void aLongDeadlineOutlastsManyShortOnes() {
+    void aDistantDeadlineIsKeptWhileExpiredOnesAreDropped() {
         lingering.add(new ClaimId("s", 1), 10_000, 0);
         for (int i = 2; i < 1_000; i++) {
             lingering.add(new ClaimId("s", i), 1, i * 1_000L);

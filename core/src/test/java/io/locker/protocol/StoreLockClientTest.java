@@ -157,7 +157,7 @@ class StoreLockClientTest {
         }
 
         @Test
-        void aTicketGrantedBeforeItsNumberWasReportedHasOne() {
+        void aTicketGrantedAfterALostResponseStillHasANumber() {
             wants(OWN);
             asks();
             isNotAnswered();
@@ -170,7 +170,7 @@ class StoreLockClientTest {
 
         /** Its owner gives the lock back and draws anew: a number that nobody wrote down might be told to two. */
         @Test
-        void aPostedTicketGrantedBeforeItsNumberWasSeenHasNone() {
+        void aPostedTicketThatIsFirstSeenAsGrantedHasNoNumber() {
             isRefusedAndPosts(record(5, OTHER));
 
             asks();

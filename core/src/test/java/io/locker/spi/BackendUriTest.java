@@ -91,7 +91,7 @@ final class BackendUriTest {
     }
 
     @Test
-    void aFileInAParameterMayBeginWithTheHome() {
+    void aPathInAParameterMayBeginWithATilde() {
         Path home = Path.of(System.getProperty("user.home"));
 
         assertThat(BackendUri.parse("lockers://host?ca=~/ca.pem").file("ca")).contains(home.resolve("ca.pem"));

@@ -25,7 +25,7 @@ final class DurationParserTest {
         "2 days,172800000",
         "1s1ms,1001"
     })
-    void aDurationMeansWhatItSays(String text, long millis) {
+    void aValidDurationIsParsed(String text, long millis) {
         assertThat(DurationParser.parse(text, TimeUnit.SECONDS)).contains(Duration.ofMillis(millis));
     }
 

@@ -60,7 +60,7 @@ final class JdbcUrlParserTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"postgresql://db/a", "p6spy:sqlite:a", "mariadb:sequential://db/a", "sqlite:a"})
-    void aDatabaseWithItsOwnBackendGetsNoSecondSetOfLocks(String url) {
+    void aUrlIsRefusedIfItsDatabaseHasADedicatedBackend(String url) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> BackendUri.parse("jdbc:" + url))
                 .withMessageContaining("backend of its own");

@@ -139,7 +139,7 @@ class DeadlockDetectionTest {
         }
 
         @Test
-        void whenAClaimWithoutActorStandsBetween() {
+        void whenTheCyclePassesThroughAClaimWithoutAnActor() {
             table.acquire("x", shared("a1"));
             table.acquire("x", ClaimFixtures.exclusive("c1"));
 

@@ -24,18 +24,18 @@ class ExhaustiveLockTest {
     private static final List<Demand> PERMITS = List.of(Demand.permits(1, 2), Demand.permits(2, 2));
 
     @Test
-    void everyStateOfALockWithModesIsSound() {
+    void everyStateOfALockWithModesKeepsTheInvariants() {
         assertThat(new Scope(MODES, List.of("a", "b", "c")).explore()).isGreaterThan(900);
     }
 
     @Test
-    void everyStateOfASemaphoreIsSound() {
+    void everyStateOfASemaphoreKeepsTheInvariants() {
         assertThat(new Scope(PERMITS, List.of("a", "b", "c")).explore()).isGreaterThan(300);
     }
 
     @Test
     @Tag("slow")
-    void everyStateWithFourSessionsIsSound() {
+    void everyStateWithFourSessionsKeepsTheInvariants() {
         assertThat(new Scope(MODES, List.of("a", "b", "c", "d")).explore()).isGreaterThan(10_000);
         assertThat(new Scope(PERMITS, List.of("a", "b", "c", "d")).explore()).isGreaterThan(2_000);
     }

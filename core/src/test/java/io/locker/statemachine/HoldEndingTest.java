@@ -26,7 +26,7 @@ class HoldEndingTest {
         }
 
         @Test
-        void givesBackWhatWasGrantedMeanwhile() {
+        void releasesALockThatWasGrantedMeanwhile() {
             lock.acquire(exclusive("a1"));
             lock.acquire(exclusive("b1"));
 

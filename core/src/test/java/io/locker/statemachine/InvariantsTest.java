@@ -35,70 +35,70 @@ class InvariantsTest {
     class OfALock {
 
         @Test
-        void twoExclusiveHolders() {
+        void twoExclusiveHoldersAreDetected() {
             lock.holders.add(grant(exclusive("a1")));
             lock.holders.add(grant(exclusive("b1")));
             assertBroken("The lock has more than one exclusive holder.");
         }
 
         @Test
-        void aReaderBesideAnExclusiveHolder() {
+        void aReaderBesideAnExclusiveHolderIsDetected() {
             lock.holders.add(grant(exclusive("a1")));
             lock.holders.add(grant(shared("b1")));
             assertBroken("The lock has both an exclusive holder and other holders.");
         }
 
         @Test
-        void twoHoldersForUpdate() {
+        void twoHoldersForUpdateAreDetected() {
             lock.holders.add(grant(update("a1")));
             lock.holders.add(grant(update("b1")));
             assertBroken("The lock has more than one holder in update mode.");
         }
 
         @Test
-        void aLingeringHoldThatExcludesNobody() {
+        void aLingeringHoldThatExcludesNobodyIsDetected() {
             lock.holders.linger(new Grant.LingeringGrant(grant(exclusive("a1")), 9));
             lock.holders.add(grant(exclusive("b1")));
             assertBroken("The lock has more than one exclusive holder.");
         }
 
         @Test
-        void morePermitsThanThereAre() {
+        void morePermitsThanThereAreAreDetected() {
             lock.holders.add(grant(permits("a1", 2, 3)));
             lock.holders.add(grant(permits("b1", 2, 3)));
             assertBroken("The granted permits exceed the semaphore's limit.");
         }
 
         @Test
-        void holdersOfTwoKinds() {
+        void holdersOfTwoKindsAreDetected() {
             lock.holders.add(grant(permits("a1", 1, 3)));
             lock.holders.add(grant(permits("b1", 1, 4)));
             assertBroken("The claims disagree on the number of permits.");
         }
 
         @Test
-        void countsThatAreNotThoseOfTheHolders() {
+        void countsThatAreNotThoseOfTheHoldersAreDetected() {
             lock.holders.add(grant(shared("a1")));
             lock.holders.replace(grant(exclusive("b1")), grant(shared("a1")));
             assertBroken("The recorded counts do not match the holders.");
         }
 
         @Test
-        void aClaimThatHoldsAndWaits() {
+        void aClaimThatHoldsAndWaitsIsDetected() {
             lock.acquire(exclusive("a1"), context);
             lock.queue.add(id("a1"), new Waiter(exclusive("a1"), 1));
             assertBroken("A claim appears twice. claim=a/1");
         }
 
         @Test
-        void aClaimThatHoldsAndHasANote() {
+        void aClaimThatHoldsAndHasANoteIsDetected() {
             lock.acquire(exclusive("a1"), context);
             lock.note(id("a1"), new Reply.Settled("3"));
             assertBroken("A claim appears twice. claim=a/1");
         }
 
         @Test
-        void aQueueOutOfOrder() {
+        void aQueueOutOfOrderIsDetected() {
             lock.acquire(exclusive("a1"), context);
             lock.drawn = 9;
             lock.queue.add(id("b1"), new Waiter(exclusive("b1"), 3));
@@ -107,14 +107,14 @@ class InvariantsTest {
         }
 
         @Test
-        void aTicketNumberThatWasNeverIssued() {
+        void aTicketNumberThatWasNeverIssuedIsDetected() {
             lock.acquire(exclusive("a1"), context);
             lock.queue.add(id("b1"), new Waiter(exclusive("b1"), 2));
             assertBroken("A waiter has a queue number that was never issued.");
         }
 
         @Test
-        void waitersOfTwoKinds() {
+        void waitersOfTwoKindsAreDetected() {
             lock.acquire(exclusive("a1"), context);
             lock.acquire(exclusive("b1"), context);
             lock.drawn = 3;
@@ -123,7 +123,7 @@ class InvariantsTest {
         }
 
         @Test
-        void aGrantableWaiterAtTheHeadOfTheQueue() {
+        void aGrantableWaiterAtTheHeadOfTheQueueIsDetected() {
             lock.acquire(exclusive("a1"), context);
             lock.acquire(exclusive("b1"), context);
             lock.leave(id("a1"));
@@ -131,7 +131,7 @@ class InvariantsTest {
         }
 
         @Test
-        void aGrantableUpgradeThatStillWaits() {
+        void aGrantableUpgradeThatStillWaitsIsDetected() {
             lock.acquire(update("a1"), context);
             lock.acquire(shared("b1"), context);
             lock.convert(id("a1"), LockMode.EXCLUSIVE, context);
@@ -140,14 +140,14 @@ class InvariantsTest {
         }
 
         @Test
-        void anUpgradeWithoutAHolder() {
+        void anUpgradeWithoutAHolderIsDetected() {
             lock.acquire(shared("b1"), context);
             lock.upgrading = id("a1");
             assertBroken("A claim is waiting for an upgrade without holding the lock.");
         }
 
         @Test
-        void anUpgradeOfAReader() {
+        void anUpgradeOfAReaderIsDetected() {
             lock.acquire(shared("a1"), context);
             lock.acquire(shared("b1"), context);
             lock.upgrading = id("a1");
@@ -155,13 +155,13 @@ class InvariantsTest {
         }
 
         @Test
-        void aFreeLockThatKeepsAValue() {
+        void aFreeLockThatKeepsAValueIsDetected() {
             lock.attached = new LockAttachment("x", 1, 0);
             assertBroken("A free lock has an attached value without an expiry time.");
         }
 
         @Test
-        void anIdleLockThatKeepsState() {
+        void anIdleLockThatKeepsStateIsDetected() {
             lock.drawn = 1;
             assertBroken("An idle lock still has a queue number or an attached value.");
         }
@@ -191,14 +191,14 @@ class InvariantsTest {
         }
 
         @Test
-        void aClaimOfNoSession() {
+        void aClaimOfNoSessionIsDetected() {
             assertBroken(
                     damaged -> damaged.sessions.all().forEach(session -> session.forget(id("a2"))),
                     "A claim belongs to no session. claim=a/2");
         }
 
         @Test
-        void aClaimThatNoLockHas() {
+        void aClaimThatNoLockHasIsDetected() {
             assertBroken(
                     damaged -> damaged.sessions
                             .all()
@@ -207,7 +207,7 @@ class InvariantsTest {
         }
 
         @Test
-        void anIdleLockThatTakesSpace() {
+        void anIdleLockThatTakesSpaceIsDetected() {
             table.table().sessions.all().forEach(session -> session.forget(id("a2")));
             assertBroken(
                     damaged -> {
@@ -218,31 +218,31 @@ class InvariantsTest {
         }
 
         @Test
-        void aTimedChangeThatIsNotScheduled() {
+        void aTimedChangeThatIsNotScheduledIsDetected() {
             assertBroken(
                     damaged -> at("z").attached = new LockAttachment("x", 1, Long.MAX_VALUE),
                     "The lock's next timed change is not scheduled.");
         }
 
         @Test
-        void aClaimThatHoldsSomeOfItsLocks() {
+        void aClaimThatHoldsSomeOfItsLocksIsDetected() {
             assertBroken(damaged -> at("y").leave(id("a1")), "A claim holds only some of its locks. claim=a/1");
         }
 
         @Test
-        void aClaimThatWaitsForSomeOfItsLocks() {
+        void aClaimThatWaitsForSomeOfItsLocksIsDetected() {
             assertBroken(damaged -> at("y").leave(id("b1")), "A claim is waiting for only some of its locks.");
         }
 
         @Test
-        void aGrantWithoutAToken() {
+        void aGrantWithoutATokenIsDetected() {
             assertBroken(
                     damaged -> at("z").holders.replace(grant(exclusive("a2")), new Grant(exclusive("a2"), 0, 0)),
                     "A grant in the table has no token.");
         }
 
         @Test
-        void aTokenThatWasNeverCounted() {
+        void aTokenThatWasNeverCountedIsDetected() {
             Grant beyond = new Grant(exclusive("a2"), Long.MAX_VALUE, 1);
             assertBroken(
                     damaged -> at("z").holders.replace(grant(exclusive("a2")), beyond),

@@ -172,7 +172,7 @@ class MultiLockClaimTest {
     }
 
     @Test
-    void carriesNoWorkToMerge() {
+    void aMultiLockClaimCannotCarryMergedWork() {
         assertThatThrownBy(() -> ClaimFixtures.withPayload("a1", "add 1").withTogether(List.of(new LockName("y"))))
                 .hasMessage("A claim over several locks must not have a payload. claim=a/1");
     }

@@ -165,7 +165,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void oneExpiryEntryIsEnough() {
+        void onlyOneParticipantAppendsTheExpiryOfASession() {
             open();
             Participant c = log.join("c");
             c.open("c1");
@@ -180,7 +180,7 @@ final class LogParticipantTest {
         }
 
         @Test
-        void aNewcomerObservesAWholeLeaseAnew() {
+        void aNewParticipantWaitsAFullLeaseBeforeItExpiresASession() {
             a.open("a1");
             log.all.remove(a);
             log.all.remove(b);

@@ -162,7 +162,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void aServiceThatCannotBeReachedIsGivenUpInTime() {
+        void anAcquireFailsPromptlyIfTheServiceIsUnreachable() {
             open();
             a.disconnect();
             a.unreachable = true;
@@ -398,7 +398,7 @@ final class ServiceClientTest {
         }
 
         @Test
-        void failsWhereTheServiceIsGone() {
+        void failsIfTheServiceIsUnreachable() {
             open();
             b.disconnect();
             b.unreachable = true;

@@ -170,7 +170,7 @@ final class SessionResumptionTest {
     }
 
     @Test
-    void saysThatASessionIsOver() {
+    void reportsThatASessionHasEnded() {
         open();
         a.acquire("a1");
         service.settle();

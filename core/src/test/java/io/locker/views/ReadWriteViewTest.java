@@ -34,7 +34,7 @@ class ReadWriteViewTest {
     }
 
     @Test
-    void aWriterThatGoesOnReadingLetsOnlyReadersIn() {
+    void aWriterThatKeepsOnlyItsReadLockAdmitsOnlyReaders() {
         view.writeLock().lock();
         view.readLock().lock();
         view.writeLock().unlock();

@@ -46,7 +46,7 @@ class ActiveInstanceTest {
     }
 
     @Test
-    void theLeadIsHandedOver() throws Exception {
+    void leadershipIsHandedOver() throws Exception {
         CompletableFuture<LeadershipEnd> stopped = new CompletableFuture<>();
         AtomicInteger started = new AtomicInteger();
         AtomicInteger cleaned = new AtomicInteger();

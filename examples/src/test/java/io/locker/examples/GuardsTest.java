@@ -106,7 +106,7 @@ class GuardsTest {
     }
 
     @Test
-    void aColumnOfTheRowIsAGuard() throws Exception {
+    void aTokenColumnGuardsItsRow() throws Exception {
         execute("create table invoices (id text primary key, state text not null, token integer not null default 0)");
         execute("insert into invoices (id, state) values ('8', 'open')");
         try (Connection connection = connect()) {

@@ -79,7 +79,7 @@ class ClaimThenVerifyTest {
     }
 
     @Test
-    void aHolderWritesUnderOneClaim() throws Exception {
+    void aHolderClaimsTheResourceOnceForSeveralWrites() throws Exception {
         DistributedLock lock = lockOfADeafClient();
         try (Hold hold = lock.acquire();
                 ClaimThenVerify<Integer> writer = writer(lock, hold)) {
@@ -167,7 +167,7 @@ class ClaimThenVerifyTest {
     }
 
     @Test
-    void readersAndOtherLocksAreRefused() throws Exception {
+    void aSharedHoldOrAHoldOfAnotherLockIsRefused() throws Exception {
         DistributedLock lock = lockOfADeafClient();
         try (Hold reader = lock.shared().acquire();
                 Hold update = lock.update().acquire()) {
@@ -223,7 +223,7 @@ class ClaimThenVerifyTest {
 
     @Test
     @DetectsKnownFault({"A2", "A10"})
-    void onlyOneOrderOfTheStepsIsSafe() throws Exception {
+    void onlyTheOrderClaimVerifyWriteIsSafe() throws Exception {
         assertThat(overtakenBeforeEachOf("CVW")).isEmpty();
         assertThat(overtakenBeforeEachOf("VCW")).isEqualTo(" overtaken before step 2");
         assertThat(overtakenBeforeEachOf("CW")).isEqualTo(" overtaken before step 1");

@@ -47,7 +47,7 @@ class OfferTest {
     }
 
     @Test
-    void aResourceIsNamedLikeALock() {
+    void aResourceNameFollowsTheRulesOfLockNames() {
         FencingToken token = new FencingToken(1);
         for (String bad : new String[] {"", " a", "a ", "a\nb", "x".repeat(256)}) {
             assertThatThrownBy(() -> new Offer(bad, token)).isInstanceOf(IllegalArgumentException.class);

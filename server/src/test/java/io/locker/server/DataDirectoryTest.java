@@ -64,7 +64,7 @@ final class DataDirectoryTest {
     }
 
     @Test
-    void aCopyBeginsANewClusterWithGreaterTokens() throws Exception {
+    void aClusterRestoredFromACopyIssuesGreaterTokens() throws Exception {
         NodeAddress self = freeAddress();
         FencingToken before = use(ServerConfig.alone(folder.resolve("data"), self), "a");
         Path copy = folder.resolve("copy");

@@ -118,7 +118,7 @@ final class DynamoDbIdentityTest {
     }
 
     @Test
-    void aWebIdentityWithoutItsTokenHasNoFallback() throws IOException {
+    void aMissingWebIdentityTokenDoesNotFallBackToOtherCredentials() throws IOException {
         useWebIdentity();
         Files.delete(folder.resolve("token"));
 
@@ -133,7 +133,7 @@ final class DynamoDbIdentityTest {
                 "[job]\nrole_arn=a\nsource_profile=missing",
                 "[job]\nsso_account_id=1"
             })
-    void aMissingOrIncompleteProfileHasNoFallback(String keys) throws IOException {
+    void aMissingOrIncompleteProfileDoesNotFallBackToAnother(String keys) throws IOException {
         properties.set("aws.profile", "job");
         Files.writeString(folder.resolve("keys"), keys);
 

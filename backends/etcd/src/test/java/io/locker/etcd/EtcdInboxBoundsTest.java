@@ -17,7 +17,7 @@ class EtcdInboxBoundsTest {
     private int wholeRanges;
 
     @Test
-    void aBusyLockIsReadWholeOnceAMinute() {
+    void theInboxOfABusyLockIsReadInFullOnceAMinute() {
         request(List.of(new InboxEntry(EtcdInboxBounds.orderedPrefix(revision), "claim")));
         wholeRanges = 0;
 

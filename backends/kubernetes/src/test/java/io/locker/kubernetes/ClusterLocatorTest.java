@@ -130,7 +130,7 @@ final class ClusterLocatorTest {
     }
 
     @Test
-    void theFirstFileWinsAndPathsStartAtTheirOwnFile() throws IOException {
+    void theFirstKubeconfigWinsAndPathsAreRelativeToTheirFile() throws IOException {
         write("a/token", "\ufefffrom-a\r\n");
         Path first = write("a/config", "users: [{name: me, user: {tokenFile: token}}]\nclusters: null");
         String missing = folder.resolve("missing").toString();

@@ -153,7 +153,7 @@ final class LeaseStoreFailureTest {
 
     /** Otherwise short timeouts would break each connection in turn, and no call would succeed. */
     @Test
-    void aCallThatRunsOutOfTimeCostsNoConnection() throws ExecutionException {
+    void aCallThatTimesOutDoesNotCloseItsConnection() throws ExecutionException {
         CompletableFuture<Reply> late = new CompletableFuture<>();
         server.answer(request -> late.join());
         LeaseStore store = open();
@@ -199,14 +199,14 @@ final class LeaseStoreFailureTest {
     }
 
     @Test
-    void aScanGoesOnAfterItsCursorHasExpired() {
+    void aScanContinuesAfterItsCursorHasExpired() {
         server.answer(request -> new Reply(410, "{\"kind\":\"Status\",\"metadata\":{\"continue\":\"new\"}}"));
 
         assertThat(open().scan("l", "old", 10, TIMEOUT).cursor()).isEqualTo("new");
     }
 
     @Test
-    void doctorGoesOnIfItMayNotAskForItsPermissions() {
+    void doctorContinuesIfItMayNotQueryItsPermissions() {
         server.answer(request -> new Reply(403, "{\"message\":\"User cannot get resource\"}"));
 
         Examination examination = Examination.of(
@@ -266,7 +266,7 @@ final class LeaseStoreFailureTest {
     }
 
     @Test
-    void theDenialOfAVerbThatWorkedIsAnOutageAtFirst() {
+    void a403AfterAnEarlierSuccessIsTreatedAsAnOutageAtFirst() {
         LeaseStore store = open();
         store.get("lkey", TIMEOUT);
         server.answer(request -> new Reply(403, "{\"message\":\"User cannot get resource\"}"));

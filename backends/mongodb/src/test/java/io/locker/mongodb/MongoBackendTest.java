@@ -79,7 +79,7 @@ final class MongoBackendTest {
     }
 
     @Test
-    void theDoctorFindsNothingOnASoundReplicaSet() throws Exception {
+    void theDoctorFindsNothingOnAHealthyReplicaSet() throws Exception {
         MongoTestStore.takeTurns(place.address());
 
         Examination examination = Examination.of(new MongoBackendProvider(), place.address());
@@ -199,7 +199,7 @@ final class MongoBackendTest {
     }
 
     @Test
-    void aPageIsWholeEvenIfOneResponseCannotHoldIt() {
+    void aListingIsCompleteEvenIfItExceedsOneResponse() {
         try (VersionedStore store = MongoTestStore.connect(place.address())) {
             String largest = "\u20ac".repeat(store.maxValueBytes() / 3);
             List<String> keys = IntStream.range(10, 28).mapToObj(i -> "l" + i).toList();
@@ -260,7 +260,7 @@ final class MongoBackendTest {
     }
 
     @Test
-    void theFeedGoesOnAfterTheCollectionWasDropped() {
+    void theChangeFeedContinuesAfterTheCollectionWasDropped() {
         try (VersionedStore store = MongoTestStore.connect(place.address())) {
             store.put(new Put("l1", null, "old", Set.of()), TIMEOUT);
             FeedRecorder feed = FeedRecorder.subscribe(store, "waiter");

@@ -71,7 +71,7 @@ final class MongoStandaloneTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aReadMakesWhatItShowsDurable(boolean lists) {
+    void aReadFlushesTheJournalBeforeItReturnsAValue(boolean lists) {
         try (MongoTestStore place = newStore();
                 VersionedStore store = MongoTestStore.connect(place.address())) {
             store.put(new Put("l0", null, "creates the collection", Set.of()), MongoTestStore.TIMEOUT);

@@ -26,7 +26,7 @@ class NisFormatTest {
     private Path folder;
 
     @Test
-    void anAccountMatchesWhatOpensslComputes() throws IOException {
+    void anAccountsDerivedValuesMatchThoseFromOpenssl() throws IOException {
         Path secret = Files.writeString(folder.resolve("secret"), "x".repeat(32) + "\r\n");
 
         assertThat(NisAccounts.passwdLines(secret, 7, Instant.ofEpochSecond(1)))

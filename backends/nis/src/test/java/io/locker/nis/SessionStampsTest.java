@@ -21,7 +21,7 @@ class SessionStampsTest {
     }
 
     @Test
-    void anotherMachineCountsFromWhenItFirstSawTheSession() {
+    void anotherMachineTimesALeaseFromWhenItFirstSawTheSession() {
         GecosBucket visited = SessionStamps.sweep(STAMPED, new Uptime("machine02", 9_000));
 
         assertThat(visited.items()).containsKey("a");

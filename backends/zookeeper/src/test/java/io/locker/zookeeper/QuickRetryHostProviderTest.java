@@ -25,7 +25,8 @@ final class QuickRetryHostProviderTest {
 
     @ParameterizedTest
     @CsvSource({"3, 60000, 5000, 2500", "5, 60000, 5000, 1250", "3, 60000, 100, 1000", "1, 9000, 2000, 3000"})
-    void theFirstHandshakeFitsBothTimeouts(int servers, int sessionMillis, int requestMillis, int waitMillis) {
+    void theFirstHandshakeEndsWithinTheSessionAndRequestTimeouts(
+            int servers, int sessionMillis, int requestMillis, int waitMillis) {
         assertThat(sessionMillis
                         / provider(servers, sessionMillis, requestMillis).size())
                 .isEqualTo(waitMillis);

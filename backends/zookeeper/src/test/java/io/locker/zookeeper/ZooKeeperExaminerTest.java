@@ -92,7 +92,7 @@ final class ZooKeeperExaminerTest extends HealthContract {
     @Test
     @Tag("slow")
     @Plants(Question.MEMBER_LOSS)
-    void anEnsembleWithADeadMemberIsNeverSound() {
+    void anEnsembleWithADeadMemberIsNeverReportedHealthy() {
         try (TestCluster cluster = ZooKeeperTestStore.startCluster(3)) {
             assertThat(awaitAnswer(cluster.url(), Question.MEMBER_LOSS, Status.SOUND))
                     .contains("members=3");

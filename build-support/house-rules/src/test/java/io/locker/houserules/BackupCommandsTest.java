@@ -59,7 +59,7 @@ class BackupCommandsTest {
     private Path directory;
 
     @Test
-    void aNodeThatWasLostBeginsAgainWithGreaterTokens() throws Exception {
+    void aNodeRestoredFromABackupIssuesGreaterTokens() throws Exception {
         List<String> ports = Stream.generate(TestServers::freePort)
                 .distinct()
                 .limit(3)

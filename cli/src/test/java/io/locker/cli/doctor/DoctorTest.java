@@ -29,7 +29,7 @@ final class DoctorTest extends HealthContract {
     private final Checkup checkup = new Checkup(Clock.systemUTC());
 
     @Test
-    void aTrialLeavesNoLock() throws InterruptedException {
+    void theDoctorsTrialAcquiresLeaveNoLock() throws InterruptedException {
         try (Locker first = Locker.open("memory:doctor");
                 Locker second = Locker.open("memory:doctor")) {
             LockTrial trial = new LockTrial("scratch", checkup);
@@ -106,7 +106,7 @@ final class DoctorTest extends HealthContract {
                 "redis-sentinel://one,two#main  | //one#main //two#main",
                 "file:///a,b                    | ''"
             })
-    void eachHostKeepsTheRestOfTheAddress(String address, String expected) {
+    void splittingAnAddressByHostKeepsItsOtherParts(String address, String expected) {
         assertThat(HostTrial.split(BackendUri.parse(address)).values().stream()
                         .map(BackendUri::rest)
                         .collect(Collectors.joining(" ")))

@@ -171,7 +171,7 @@ final class InspectionCommandsTest extends CommandTest {
     class Unlocking {
 
         @Test
-        void cannotControlTheHoldersTerminal() {
+        void theReasonCannotControlTheHoldersTerminal() {
             TestProcess holder = hold("a");
             assertThat(locker("unlock", "--force", "a", "--reason", "one\n\u001b[2Jtwo")
                             .exitCode())
@@ -181,7 +181,7 @@ final class InspectionCommandsTest extends CommandTest {
         }
 
         @Test
-        void withATokenSparesTheNextHolder() {
+        void withATokenDoesNotBreakTheNextHold() {
             TestProcess stuck = run("a", "--", "sh", "-c", "echo $LOCKER_TOKEN; exec sleep 300")
                     .awaitOut("\n");
             String[] unlock = {"unlock", "--force", "--token", stuck.out().strip(), "--reason", "stuck", "a"};

@@ -65,7 +65,7 @@ final class MissingStoreTest extends CommandTest {
     }
 
     @Test
-    void aMissingDefaultStoreIsNoError() {
+    void aMissingDefaultStoreIsNotAnError() {
         TestProcess list = start(
                 List.of(Installation.shared().command().get(0), "ls"),
                 Map.of("LOCKER_AT", "", "XDG_STATE_HOME", file("state").toString()),

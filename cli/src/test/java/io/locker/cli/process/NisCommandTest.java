@@ -79,7 +79,7 @@ final class NisCommandTest extends CommandTest {
 
     @Test
     @Tag("slow")
-    void theMapIsNotServedToANetworkUnasked() {
+    void servingTheMapToANetworkRequiresTheAllowOption() {
         TestProcess server = locker(
                 "nis-map", "--listen", "192.0.2.1", "--rpcbind", file("none").toString());
 

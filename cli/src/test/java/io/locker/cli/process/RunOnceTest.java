@@ -49,7 +49,7 @@ final class RunOnceTest extends CommandTest {
         }
 
         @Test
-        void countsFromTheStart() {
+        void thePeriodCountsFromTheStartOfTheLastRun() {
             // The job takes longer than the period, so at its end its success is old already.
             assertThat(job("300ms", "sleep 0.4; echo ran").out()).isEqualTo("ran\n");
             assertThat(job("5m", "echo ran").out()).isEqualTo("ran\n");
@@ -100,7 +100,7 @@ final class RunOnceTest extends CommandTest {
     class HoldAtLeast {
 
         @Test
-        void keepsTheLockAfterTheEnd() {
+        void keepsTheLockAfterTheCommandHasEnded() {
             long start = System.nanoTime();
             assertThat(run("--hold-at-least", "2s", "a", "--", "true").exitCode())
                     .isZero();

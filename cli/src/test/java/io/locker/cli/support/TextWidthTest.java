@@ -15,12 +15,12 @@ final class TextWidthTest {
         "🔒🔒🔒, 4, 🔒…",
         "e\u0301e\u0301, 2, e\u0301e\u0301"
     })
-    void aCutCountsColumnsAndIsMarked(String text, int columns, String shown) {
+    void truncationCountsColumnsAndAddsAnEllipsis(String text, int columns, String shown) {
         assertThat(TextWidth.cut(text, columns)).isEqualTo(shown);
     }
 
     @Test
-    void aNameKeepsBothOfItsEnds() {
+    void aLongNameIsTruncatedInTheMiddle() {
         assertThat(TextWidth.cutMiddle("orders/europe/4711", 12)).isEqualTo("orders/…4711");
     }
 

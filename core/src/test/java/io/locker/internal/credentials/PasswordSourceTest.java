@@ -111,7 +111,7 @@ final class PasswordSourceTest {
     }
 
     @Test
-    void aSourceNeedsAUserWhereTheBackendDoes() {
+    void aPasswordSourceNeedsAUserNameInTheAddress() {
         PasswordSource source = from(() -> "new", LONG);
 
         assertThat(Authority.of(BackendUri.parse("x://me:old@host"), "").userAndPassword(source))

@@ -37,7 +37,7 @@ final class BackendProviderLookupTest {
     }
 
     @Test
-    void aLibraryOfAnotherVersionIsNamedInASentence() {
+    void anIncompatibleLibraryIsReportedWithAClearMessage() {
         BackendProvider outdated = new BackendProvider() {
             @Override
             public Set<String> schemes() {

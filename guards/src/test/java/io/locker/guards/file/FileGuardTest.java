@@ -266,7 +266,7 @@ class FileGuardTest {
         }
 
         @Test
-        void theTablesAreEmptyAfterManyFiles() throws IOException {
+        void aCleanUpRemovesTheTokensOfManyOldFiles() throws IOException {
             for (int i = 1; i <= 100; i++) {
                 write("many" + i, new FencingToken(i));
             }
@@ -306,7 +306,7 @@ class FileGuardTest {
     class Trouble {
 
         @Test
-        void aDamagedTableLetsNobodyIn() throws IOException {
+        void aDamagedTokenTableRefusesEveryWriter() throws IOException {
             write("a", SIX);
             try (Stream<Path> all = Files.list(directory.resolve(FileGuard.DIRECTORY))) {
                 Path table = all.filter(file -> file.getFileName().toString().startsWith("tokens-"))

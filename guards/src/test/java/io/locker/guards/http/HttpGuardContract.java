@@ -146,7 +146,7 @@ abstract class HttpGuardContract {
     }
 
     @Test
-    void readingNeedsNoTokenAndMayShowOne() throws Exception {
+    void aReadNeedsNoTokenButIsCheckedIfItHasOne() throws Exception {
         serve();
         assertThat(send(get("a")).body()).isEqualTo("none");
 
@@ -237,7 +237,7 @@ abstract class HttpGuardContract {
     }
 
     @Test
-    void tokensThatCannotBeLookedUpLetNobodyIn() throws Exception {
+    void aRequestIsRefusedIfTheTokensCannotBeLookedUp() throws Exception {
         serve(
                 (offer, atMost) -> {
                     throw new BackendUnavailableException("down", null);
@@ -263,7 +263,7 @@ abstract class HttpGuardContract {
     }
 
     @Test
-    void afterAHandlerThatFailsTheNextIsLetIn() throws Exception {
+    void aHandlerThatFailsDoesNotBlockTheNextRequest() throws Exception {
         serve(new MemoryTokens(), SHORT, (method, thing, body) -> {
             if (body.equals("bad")) {
                 throw new IllegalStateException("on purpose");

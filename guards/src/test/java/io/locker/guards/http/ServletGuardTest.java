@@ -125,7 +125,7 @@ class ServletGuardTest extends HttpGuardContract {
     }
 
     @Test
-    void anAsynchronousRequestEndsBeforeALaterTokenEnters() throws Exception {
+    void aLaterTokenWaitsForAnAsynchronousRequestToEnd() throws Exception {
         CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch goOn = new CountDownLatch(1);
         serve(new MemoryTokens(), Duration.ofSeconds(20), (method, thing, body) -> {

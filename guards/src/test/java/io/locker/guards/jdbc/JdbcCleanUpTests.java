@@ -82,7 +82,7 @@ abstract class JdbcCleanUpTests extends JdbcCheckTests {
     }
 
     @Test
-    void theFloorNeverFalls() throws SQLException {
+    void aCleanUpNeverLowersTheMinimumToken() throws SQLException {
         writtenLongAgo("high", SEVEN);
         guard.cleanUp(connections, DAY);
         write("low", SEVEN);
@@ -96,7 +96,7 @@ abstract class JdbcCleanUpTests extends JdbcCheckTests {
 
     @Test
     @DetectsKnownFault({"H1", "U8"})
-    void theTableIsEmptyAfterManyResources() throws SQLException {
+    void aCleanUpRemovesTheRowsOfManyOldResources() throws SQLException {
         try (Connection connection = begin()) {
             for (int i = 1; i <= 250; i++) {
                 guard.check(connection, new Offer("many/" + i, new FencingToken(i)));

@@ -217,7 +217,7 @@ abstract class JdbcMergeTests extends JdbcTokensTests {
     }
 
     @Test
-    void aCommitWithoutAnAnswerIsLookedUp() throws Exception {
+    void theOutcomeOfACommitWithALostResponseIsLookedUp() throws Exception {
         AtomicInteger commits = new AtomicInteger();
         DataSource lossy = losingAnswers(commits, 1);
         FakeOperation operation = operation("a", 1, 10);

@@ -126,7 +126,7 @@ abstract class JdbcSnapshotTests extends JdbcMergeTests {
     }
 
     @Test
-    void theSnapshotCheckRefusesAnOlderTokenAndOneBelowTheFloor() throws SQLException {
+    void theSnapshotCheckRefusesAnOlderTokenEvenAfterACleanUp() throws SQLException {
         increment(SIX, "a");
         assertThatThrownBy(() -> increment(FIVE, "a")).isInstanceOf(StaleTokenException.class);
 

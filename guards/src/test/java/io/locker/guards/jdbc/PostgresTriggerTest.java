@@ -127,7 +127,7 @@ class PostgresTriggerTest {
     }
 
     @Test
-    void eachRowHasItsResource() throws SQLException {
+    void eachRowIsGuardedAsASeparateResource() throws SQLException {
         with(SIX, "update orders set state = 'six' where id = '42'");
         with(FIVE, "update orders set state = 'five' where id = '43'");
 

@@ -88,7 +88,7 @@ final class ScriptedDatabaseTest {
     }
 
     @Test
-    void aCleanUpWithoutRowCountsRaisesTheFloor() throws SQLException {
+    void aCleanUpRaisesTheMinimumTokenEvenWithoutRowCounts() throws SQLException {
         guard.clean(connection(SQL_SERVER, List.of("orders"), -1, List.of(7L), -1, -1), 60, 100);
 
         assertThat(parameters).endsWith(7L, 7L);
@@ -118,7 +118,7 @@ final class ScriptedDatabaseTest {
     }
 
     @Test
-    void aNullInAnAddedColumnIsNoDuplicate() {
+    void aNotNullViolationIsNotMistakenForADuplicateKey() {
         SQLException notNull = new SQLException("", "23000", 515);
 
         assertThatThrownBy(() -> guard.check(connection(SQL_SERVER, 0, List.of(), notNull), OFFER))

@@ -76,7 +76,7 @@ final class LockedDeclarationTest {
     }
 
     @Test
-    void anArgumentThatIsNoValidNameIsEncoded() {
+    void anArgumentThatIsNotAValidNameIsEncoded() {
         assertThat(expand("a/{region}", null, "x\ny")).isEqualTo(LockName.encode("a/x\ny"));
     }
 

@@ -167,7 +167,7 @@ final class LockedTest {
     }
 
     @Test
-    void aLossIsReportedWithTheResult() {
+    void aLockLostExceptionCarriesTheMethodsResult() {
         assertThatThrownBy(() -> calls.call("plain", () -> {
                     test.breakLock("order");
                     return "result";
@@ -301,7 +301,7 @@ final class LockedTest {
     }
 
     @Test
-    void aTimeoutInsideTheMethodIsNoReasonToSkip() {
+    void aTimeoutInsideTheMethodIsNotTreatedAsASkip() {
         test.holdElsewhere("order/7");
 
         assertThatThrownBy(() -> calls.call("skipping", () -> calls.call("byId", NEVER, 7L)))

@@ -89,7 +89,7 @@ final class LockerFactoryTest {
 
     @ParameterizedTest
     @CsvSource({"true, PT1H", "false, PT0S"})
-    void aPermanentOrLateFailureIsNotRetried(boolean lasting, Duration timeout) {
+    void aFailureIsNotRetriedIfItIsPermanentOrTheTimeoutHasPassed(boolean lasting, Duration timeout) {
         BackendUnavailableException failure = lasting
                 ? BackendUnavailableException.lasting("Misconfigured.", null)
                 : new BackendUnavailableException("Down.", null);

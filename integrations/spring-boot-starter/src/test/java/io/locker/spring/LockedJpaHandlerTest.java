@@ -275,7 +275,7 @@ class LockedJpaHandlerTest {
     }
 
     @Test
-    void theNameComesFromTheConvertedValues() throws Exception {
+    void theLockNameUsesTheConvertedRequestValues() throws Exception {
         assertThat(answer(postWith("/converted?id=0x7", request -> request.addHeader("kind", " a "))))
                 .isEqualTo("true");
         assertThat(answer(postWith("/converted", request -> request.addHeader("kind", "a"))))

@@ -111,7 +111,7 @@ class LockedLifecycleTest {
     }
 
     @Test
-    void aCallbackOfTheDefinitionIsRefusedBeforeItRuns() {
+    void aLockedInitOrDestroyMethodIsRefusedBeforeItRuns() {
         assertRefused(Plain.class, definition -> definition.setInitMethodName("migrate"));
         assertRefused(Plain.class, definition -> definition.setInitMethodNames("unlocked", "migrate"));
         assertRefused(Plain.class, definition -> definition.setDestroyMethodNames("unlocked", "migrate"));

@@ -122,7 +122,7 @@ class LockedSeveralTest {
     }
 
     @Test
-    void aLongNestedWaitIsNoDeadlock() throws Exception {
+    void aLongNestedWaitIsNotADeadlock() throws Exception {
         Hold other = locks.holdElsewhere("a/2");
         Future<String> call = threads.submit(() -> accounts.one(1, () -> accounts.one(2, () -> "done")));
         Await.until(

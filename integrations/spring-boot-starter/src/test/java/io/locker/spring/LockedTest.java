@@ -88,7 +88,7 @@ class LockedTest {
     }
 
     @Test
-    void aLossIsThrownWithTheResult() {
+    void aLockLostExceptionCarriesTheMethodsResult() {
         assertThatThrownBy(() -> orders.change(1, () -> {
                     locks.breakLock("orders/1");
                     assertThatThrownBy(() -> orders.ship(1))

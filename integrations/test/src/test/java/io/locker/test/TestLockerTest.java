@@ -49,7 +49,7 @@ class TestLockerTest {
     }
 
     @Test
-    void expiredHoldsAreLostAndTheClientWorksOn() throws Exception {
+    void expiredHoldsAreLostAndTheClientKeepsWorking() throws Exception {
         Hold other = locks.holdElsewhere("b");
         for (int round = 0; round < 2; round++) {
             Hold hold = lock.acquire();

@@ -121,7 +121,7 @@ final class BackupTest {
     }
 
     @Test
-    void aNamedClusterCannotStartEmpty() {
+    void aNamedClusterMustBeCreatedByARestore() {
         assertThatThrownBy(() -> start(settings("next", List.of("self")), 0))
                 .isInstanceOf(LogException.class)
                 .hasMessageStartingWith("A named cluster must be created by a restore");

@@ -121,7 +121,7 @@ final class PartitionTest {
     }
 
     @Test
-    void theLeaderIsCutOffAndComesBack() {
+    void theClusterKeepsServingWhileTheLeaderIsCutOff() {
         awaitMore(50);
         int leader = leader();
         network.pull(leader);
@@ -135,7 +135,7 @@ final class PartitionTest {
 
     @Test
     @Tag("slow")
-    void allAreCutOffFromEachOtherAndComeBack() {
+    void theClusterRecoversAfterAllNodesWereIsolated() {
         awaitMore(50);
         IntStream.range(0, NODES).forEach(network::pull);
         Await.letPass(OUTAGE);
@@ -164,7 +164,7 @@ final class PartitionTest {
 
     @Test
     @Tag("slow")
-    void theLeaderCanReceiveButNotSend() {
+    void theClusterReplacesALeaderThatCanReceiveButNotSend() {
         awaitMore(50);
         int leader = leader();
         network.mute(leader);

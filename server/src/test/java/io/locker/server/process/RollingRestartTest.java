@@ -46,7 +46,7 @@ final class RollingRestartTest {
 
     @Test
     @DetectsKnownFault("A13")
-    void nodesAreStoppedAndStartedInTurn(TestReporter reporter) throws Exception {
+    void aHoldSurvivesARollingRestart(TestReporter reporter) throws Exception {
         List<Duration> took = new ArrayList<>();
         try (ContendingClients turns = load();
                 Locker locker =

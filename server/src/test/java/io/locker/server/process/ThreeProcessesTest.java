@@ -35,7 +35,7 @@ final class ThreeProcessesTest {
     }
 
     @Test
-    void theLeaderIsKilledRepeatedly(TestReporter reporter) throws Exception {
+    void theClusterRecoversEachTimeItsLeaderIsKilled(TestReporter reporter) throws Exception {
         List<Duration> took = new ArrayList<>();
         try (ContendingClients turns = load()) {
             for (int round = 0; round < 2; round++) {
@@ -52,7 +52,7 @@ final class ThreeProcessesTest {
     }
 
     @Test
-    void theLeaderIsFrozenAndWakesUp(TestReporter reporter) throws Exception {
+    void theClusterRecoversEachTimeItsLeaderIsFrozen(TestReporter reporter) throws Exception {
         List<Duration> took = new ArrayList<>();
         try (ContendingClients turns = load()) {
             for (int round = 0; round < 2; round++) {

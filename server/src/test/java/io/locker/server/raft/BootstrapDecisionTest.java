@@ -41,7 +41,7 @@ final class BootstrapDecisionTest {
     }
 
     @Test
-    void aLogIsFoundedWhenAllNodesAreEmptyInTwoRounds() {
+    void aClusterIsFoundedOnceAllNodesHaveReportedNoDataTwice() {
         assertThat(founding.evaluateRound(allEmpty(20))).isEmpty();
         assertThat(founding.evaluateRound(allEmpty(21))).isEmpty(); // it lost its directory in between
         assertThat(founding.evaluateRound(round(empty("a:1", 10, NODES)))).isEmpty();

@@ -146,7 +146,7 @@ final class SecondClusterGuardTest {
     }
 
     @Test
-    void aNodeThatJoinsAfterAFailedFirstStartIsNotGuarded() {
+    void aNodeThatJoinsAfterAFailedFirstStartAdmitsItsPeers() {
         start().beginsAs(FOUNDER.newcomer());
 
         assertThat(start().admits(CALLER)).isTrue();

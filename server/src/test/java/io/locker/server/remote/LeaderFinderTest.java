@@ -80,7 +80,7 @@ final class LeaderFinderTest {
     }
 
     @Test
-    void aSilentNodeDoesNotGetItsShareOfALongTimeout() throws ExecutionException {
+    void aSilentNodeIsSkippedQuicklyEvenWithALongTimeout() throws ExecutionException {
         try (FaultProxy proxy = new FaultProxy(otherEndpoint.port())) {
             proxy.freeze();
             String address = RemoteTestSupport.at(proxy.port(), endpoint.port());

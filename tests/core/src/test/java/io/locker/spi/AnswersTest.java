@@ -20,7 +20,7 @@ final class AnswersTest {
     }
 
     @Test
-    void aQuestionThatTheBackendDoesNotCoverIsNeverReportedSound() {
+    void aQuestionThatTheBackendDoesNotCoverIsNeverReportedHealthy() {
         Stream.of(Check.values()).forEach(check -> checkup.sound(check, "Fine."));
         assertThat(Question.values()).allMatch(question -> status(question) == Status.NOT_CHECKED);
 
@@ -30,7 +30,7 @@ final class AnswersTest {
     }
 
     @Test
-    void anAnswerIsSoundOnlyIfEveryPartWasObserved() {
+    void aQuestionIsReportedHealthyOnlyIfEveryPartWasChecked() {
         checkup.claim(Question.SPACE);
         assertThat(status(Question.SPACE)).isEqualTo(Status.NOT_CHECKED);
         checkup.disk("node=large", 1L << 30, 1L << 40);
@@ -54,7 +54,7 @@ final class AnswersTest {
 
     @ParameterizedTest
     @CsvSource({"1,0,NOT_CHECKED", "2,0,FINDING", "3,0,SOUND", "3,1,FINDING", "5,1,FINDING"})
-    void onlyACompleteClusterOfThreeOrMoreIsSound(int voters, int down, Status expected) {
+    void onlyACompleteClusterOfThreeOrMoreIsReportedHealthy(int voters, int down, Status expected) {
         checkup.claim(Question.MEMBER_LOSS);
         checkup.majority(voters, Collections.nCopies(down, "a"));
         assertThat(status(Question.MEMBER_LOSS)).isEqualTo(expected);

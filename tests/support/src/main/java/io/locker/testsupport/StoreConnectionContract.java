@@ -190,7 +190,7 @@ public abstract class StoreConnectionContract {
     }
 
     @Test
-    final void swapsOfManyThreadsWinAndLoseEachOnItsOwn() throws Exception {
+    final void concurrentSwapsSucceedOrFailIndependently() throws Exception {
         StoreBackend store = closedLater(open(address()));
         StoreBackend other = closedLater(open(address()));
         List<Callable<SwapResult>> swaps = new ArrayList<>();

@@ -96,7 +96,7 @@ public abstract class StoreFailoverContract {
 
     @Test
     @Tag("slow")
-    final void clientsAreCutOffAndFrozenWhileLeadersDie() throws Exception {
+    final void clientsRecoverFromNetworkFaultsWhileLeadersDie() throws Exception {
         underLoad(3, this::throughProxies, cluster -> {
             for (List<FaultProxy> frozen : proxies.subList(0, 3)) {
                 proxies.forEach(client -> client.forEach(FaultProxy::cut));

@@ -231,7 +231,7 @@ final class PageInBrowserTest {
     }
 
     @Test
-    void aBreakSparesAHoldThatBeganAfterTheDialogOpened() throws Exception {
+    void aBreakDoesNotEndAHoldThatBeganAfterTheDialogOpened() throws Exception {
         Hold first = page.client("alice").lock("job").acquire();
         browser.open(page.server().loginUrl().toString());
         browser.click(NAMES);

@@ -22,7 +22,7 @@ final class LockReaderTest {
     private final FakeSource source = rounds.source;
 
     @Test
-    void aRoundIsBoundedAndSaysWhatItHasNotRead() {
+    void aRoundReadsALimitedNumberOfLocksAndReportsAPartialScan() {
         rounds.addLocks(LOCKS_PER_ROUND + 10);
 
         assertThat(rounds.next().scan()).isEqualTo(new Scan(false, LOCKS_PER_ROUND, "lock/104999", null, 0));
@@ -90,7 +90,7 @@ final class LockReaderTest {
     }
 
     @Test
-    void theTimelineHasWhatDifferedBetweenReads() {
+    void theTimelineListsTheChangesBetweenReads() {
         source.set("old", "a");
         rounds.next();
         source.set("new", "b", "c");

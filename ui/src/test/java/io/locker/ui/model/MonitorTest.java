@@ -76,7 +76,7 @@ final class MonitorTest {
     }
 
     @Test
-    void theReaderRunsOnlyWhileSomebodyLooks() {
+    void theReaderRunsOnlyWhileThereIsAViewer() {
         assertThat(source.requests).hasValue(0);
         start();
 

@@ -44,7 +44,7 @@ final class OverviewTest {
     }
 
     @Test
-    void aWaiterKeepsItsWaitWhileItMovesForward() {
+    void aWaitersWaitTimeIsNotResetWhenItMovesForward() {
         source.set("a", "first", "second", "third");
         rounds.next();
         source.set("a", new FencingToken(2048), "second", "third", "first");

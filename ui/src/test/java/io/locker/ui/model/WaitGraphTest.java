@@ -79,7 +79,7 @@ final class WaitGraphTest {
     }
 
     @Test
-    void locksThatChangeHandsBetweenReadsAreNoCycle() {
+    void locksThatChangeHandsBetweenReadsDoNotFormACycle() {
         source.set("x", "a", "b").set("y", "b", "a");
         rounds.persisted();
         source.set("x", new FencingToken(2048), "a", "b");
@@ -111,7 +111,7 @@ final class WaitGraphTest {
     }
 
     @Test
-    void furtherWaitsOfTheSameProgramsAreNoSecondCycle() {
+    void moreWaitsBetweenTheSameProgramsDoNotAddACycle() {
         source.set("x", "a", "b", "b.2").set("y", "b", "a", "a.2");
 
         assertThat(persisted().cycles()).hasSize(1);

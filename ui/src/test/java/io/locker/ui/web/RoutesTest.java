@@ -106,7 +106,7 @@ final class RoutesTest {
     }
 
     @Test
-    void updateLocksWithPurposesAreNoElections() throws Exception {
+    void updateLocksWithPurposesAreNotShownAsElections() throws Exception {
         AcquireOptions one = AcquireOptions.defaults().purpose("reprice");
         AcquireOptions other = AcquireOptions.defaults().purpose("restock");
         var unusedX = first.lock("x").update().acquire(one.lease(Duration.ofMinutes(5)));

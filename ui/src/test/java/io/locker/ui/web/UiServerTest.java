@@ -86,7 +86,7 @@ final class UiServerTest {
         "127.0.0.1:8000, 200",
         "[::1]:7430, 200"
     })
-    void onlyHostsThatNobodyElseCanRepointAreServed(String host, int status) throws IOException {
+    void onlyHostNamesThatAreSafeFromDnsRebindingAreServed(String host, int status) throws IOException {
         assertThat(send(start(false), "GET /api/status", "", "Host: " + host, "Origin: http://" + host))
                 .startsWith("HTTP/1.1 " + status);
     }

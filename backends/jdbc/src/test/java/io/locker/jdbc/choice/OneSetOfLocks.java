@@ -119,7 +119,7 @@ abstract class OneSetOfLocks {
     }
 
     @Test
-    final void anotherVendorsDriverGetsNoSecondHolder() {
+    final void anotherVendorsDriverSharesTheSameLocks() {
         assertShareLocks(through("other"), address());
         assertShareLocks(address(), through("other"));
 
@@ -159,7 +159,7 @@ abstract class OneSetOfLocks {
     }
 
     @Test
-    final void otherPrefixesAndTheApplicationsTablesDoNotCount() throws SQLException {
+    final void unrelatedTablesDoNotAffectTheChoiceOfStore() throws SQLException {
         run("create table PREFIX_item (parcel int)", "insert into PREFIX_item values (1)");
         Locker.open(portable().replace("=" + prefix, "=" + prefix + "_b"), PATIENT)
                 .close();

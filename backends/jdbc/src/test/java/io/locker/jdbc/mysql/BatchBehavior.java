@@ -261,7 +261,7 @@ abstract class BatchBehavior {
     }
 
     @Test
-    void aShortenedListOfStripesIncludesNoLockedOne() throws SQLException {
+    void aBatchSkipsALockedStripeEvenIfGroupConcatTruncates() throws SQLException {
         String held = nameOnStripe(12);
         Swap[] batch = {removal(held, create(held)), creation(nameOnStripe(100)), creation(nameOnStripe(123))};
         try (Connection posting = lockStripe(held);

@@ -167,7 +167,7 @@ abstract class NeighbourBehavior {
     }
 
     @Test
-    void anOldTableGetsItsMarkerBack() {
+    void aClientRecreatesTheMarkerRowOfAnEmptiedTable() {
         MysqlTestSchema own = MysqlTestSchema.empty(server);
         own.installScript(Duration.ZERO);
         own.run("delete from locker_lock");

@@ -162,7 +162,7 @@ abstract class WakeUpBehavior {
     }
 
     @Test
-    void aClientWithOneConnectionNeverWaitsOnIt() {
+    void aClientNeverBlocksItsOnlyConnectionToAwaitAWakeUp() {
         try (Locker holder = Locker.open(schema.address(), PATIENT);
                 Locker waiter = client(1)) {
             assertThat(requestsOfTurn(holder, waiter)).isNotEmpty().noneMatch(sql -> sql.contains("locker_wait"));

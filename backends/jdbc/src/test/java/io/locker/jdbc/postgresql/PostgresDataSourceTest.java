@@ -142,7 +142,7 @@ final class PostgresDataSourceTest {
     }
 
     @Test
-    void reservedConnectionsAreExchangedWithoutAGapAndReturned() {
+    void reservedConnectionsAreRotatedWithoutLosingWakeUps() {
         try (HikariDataSource pool = pool(config -> {})) {
             try (StoreBackend store = options.open(opaque(pool), TIMEOUT)) {
                 WakeRecorder woken = new WakeRecorder();

@@ -72,7 +72,7 @@ final class PostgresPlanTest {
     }
 
     @Test
-    void theOwnerAddsTheSettingsToAnInstalledSchema() throws SQLException {
+    void theOwnerAddsThePlannerSettingsToAnInstalledSchema() throws SQLException {
         testSchema.run("alter function SCHEMA.locker_read reset all");
         assertThat(slowScansOf(READ)).isPositive();
 

@@ -88,7 +88,7 @@ final class PostgresRecoveryTest {
     }
 
     @Test
-    void aSilentHeartbeatMovesAllConnectionsToTheNextHost() {
+    void anUnansweredHeartbeatMovesAllConnectionsToTheNextHost() {
         int port = URI.create(testSchema.address()).getPort();
         try (FaultProxy first = new FaultProxy(port);
                 StoreBackend store = PostgresTestSchema.open(

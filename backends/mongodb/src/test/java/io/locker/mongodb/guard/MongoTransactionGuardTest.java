@@ -76,7 +76,7 @@ final class MongoTransactionGuardTest {
     }
 
     @Test
-    void aSnapshotFromBeforeALaterHolderDoesNotPass() {
+    void aCheckFailsIfItsSnapshotPrecedesALaterHoldersWrite() {
         write(2_000);
         try (ClientSession paused = client.startSession()) {
             paused.startTransaction();

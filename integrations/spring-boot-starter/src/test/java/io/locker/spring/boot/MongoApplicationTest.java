@@ -71,7 +71,7 @@ class MongoApplicationTest {
     }
 
     @Test
-    void aFactoryThatMayRouteByTenantIsNotAsked() {
+    void aCustomDatabaseFactoryRequiresAnExplicitDatabase() {
         try (MongoClient client = MongoClients.create(url())) {
             runner.withBean(MongoClient.class, () -> client)
                     .withBean(

@@ -126,7 +126,7 @@ final class DeadSessionWaitTest {
 
     @ParameterizedTest
     @MethodSource("withoutClock")
-    void aHolderThatFinishesMeanwhileWasAlive(LockSubject backend) throws Exception {
+    void aHolderThatReleasesDuringTheWaitIsNotReportedAsDead(LockSubject backend) throws Exception {
         Client holder = client(backend, LONG_LEASE);
         Hold live = holder.lock("job").acquire();
         Locker next = client(backend, LONG_LEASE).locker();

@@ -61,7 +61,7 @@ final class LogJoiningTest {
     }
 
     @Test
-    void aNewcomerBeginsAtASnapshotAndGoesOnWithTheTokens() throws Exception {
+    void aNewClientStartsFromASnapshotAndTokensKeepRising() throws Exception {
         Hold last = first.lock("a").acquire();
         for (int i = 0; i < CYCLES; i++) {
             last.release();

@@ -124,7 +124,7 @@ final class BackendBugTest {
     }
 
     @Test
-    void aBugInTheFirstRequestIsNoOutage() throws Exception {
+    void aBugInTheFirstRequestIsNotReportedAsAnOutage() throws Exception {
         throwOnce(this::throwBug);
 
         assertReported(bug, lock::acquire);
@@ -133,7 +133,7 @@ final class BackendBugTest {
     }
 
     @Test
-    void aBugInAnInspectionIsNoOutage() throws Exception {
+    void aBugInAnInspectionIsNotReportedAsAnOutage() throws Exception {
         backend.call(() -> lock.acquire().release());
         throwOnce(this::throwBug);
 

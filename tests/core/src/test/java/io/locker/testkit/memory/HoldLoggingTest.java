@@ -187,7 +187,7 @@ class HoldLoggingTest {
     }
 
     @Test
-    void aMultiLockHoldCountsAsLeakedOnlyWhenAllItsPartsAre() throws Exception {
+    void aMultiLockHoldIsNotLeakedWhileOneOfItsHoldsIsReachable() throws Exception {
         Hold one = several().holds().get(0);
         System.gc();
         Await.always(Duration.ofMillis(100), "one of them is known", () -> {

@@ -89,7 +89,7 @@ class CallerContextTest extends MergingFixture {
     }
 
     @Test
-    void nestedFlightsDoNotStarveOnASingleThread() throws Exception {
+    void nestedSingleFlightCallsDoNotStarveOnASingleThread() throws Exception {
         ExecutorService executor = Executors.newSingleThreadExecutor();
         try {
             Locker client =

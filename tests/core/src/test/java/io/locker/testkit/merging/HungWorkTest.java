@@ -66,7 +66,7 @@ class HungWorkTest extends MergingFixture {
     }
 
     @Test
-    void aCycleOfFlightsAcrossClientsEndsWithADeadlockException() throws Exception {
+    void aCycleOfSingleFlightCallsAcrossClientsIsADeadlock() throws Exception {
         List<Locker> clients = List.of(client(), client());
         List<CompletableFuture<String>> calls = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
@@ -84,7 +84,7 @@ class HungWorkTest extends MergingFixture {
     }
 
     @Test
-    void aLongNestedWaitIsNoCycle() throws Exception {
+    void aLongNestedWaitIsNotADeadlock() throws Exception {
         Locker client = client(WorkerOptions.defaults().withMaxConcurrency(1));
         CompletableFuture<String> outer = client.singleFlight("a")
                 .getAsync(() -> client.singleFlight("b")

@@ -66,7 +66,7 @@ final class UserFileTest {
     }
 
     @Test
-    void theLimitIsExact() throws IOException {
+    void aFileMayHaveExactlyTheMaximumSize() throws IOException {
         Path file = folder.resolve("sparse");
         try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
             sparse.setLength(UserFile.MAX_BYTES);

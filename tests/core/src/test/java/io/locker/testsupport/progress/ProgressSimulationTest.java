@@ -22,20 +22,20 @@ final class ProgressSimulationTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "BURST_ON_A_BUSY_STORE_IS_CHEAP")
-    void workGoesOnInAVersionedStore(ProgressCheck check) {
+    void clientsMakeProgressInAVersionedStore(ProgressCheck check) {
         runSeeds(check, Store.POLLED);
     }
 
     @ParameterizedTest
     @EnumSource
     @Tag("slow")
-    void workGoesOnInAVersionedStoreWithAFeed(ProgressCheck check) {
+    void clientsMakeProgressInAVersionedStoreWithAFeed(ProgressCheck check) {
         runSeeds(check, Store.FEED);
     }
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = ".*_(CHEAP|QUICK)")
-    void workGoesOnInAStoreWithAnInbox(ProgressCheck check) {
+    void clientsMakeProgressInAStoreWithAnInbox(ProgressCheck check) {
         runSeeds(check, Store.INBOX);
     }
 

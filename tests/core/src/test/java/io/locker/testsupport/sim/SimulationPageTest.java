@@ -48,7 +48,7 @@ final class SimulationPageTest {
     }
 
     @Test
-    void itsCommandsAreThoseThatAreTested() {
+    void thePageListsExactlyTheCommandsThatAreTested() {
         assertThat(matches(COMMAND, joined, 0))
                 .containsExactlyInAnyOrder(replay(), WITH_BUG.replayCommand(), MORE, TRACE);
     }

@@ -68,7 +68,7 @@ final class FineClockTest {
     }
 
     @Test
-    void readsLongBeforeTheEndDoNotAskForTheTime() throws InterruptedException {
+    void aReadEarlyInAMinimumHoldTimeDoesNotQueryTheClock() throws InterruptedException {
         try (Locker locker = scene.locker(connect(0, 0))) {
             locker.lock("job").acquire(AT_LEAST).close();
             int before = readings.get();

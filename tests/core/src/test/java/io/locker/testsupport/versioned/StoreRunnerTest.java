@@ -119,7 +119,7 @@ final class StoreRunnerTest {
     }
 
     @Test
-    void aLongPauseFailsCallsAtOnceForHalfAMinute() {
+    void aPauseThatTheServerRequestsLastsAtMostHalfAMinute() {
         Duration timeout = Duration.ofSeconds(5);
         assertThatThrownBy(() -> manual.run(Kind.READ, timeout, attempt -> {
                     attempt.pause(Duration.ofSeconds(Long.MAX_VALUE));

@@ -119,7 +119,7 @@ final class VersionedOpeningTest {
     }
 
     @Test
-    void aSoundServerPassesAllSharedChecks() {
+    void aHealthyServerPassesAllSharedChecks() {
         assertThat(examine(new MemoryVersionedServer(TimeSource.system(), Feature.CLOCK, Feature.FEED)
                         .connect(TimeSource.system())))
                 .extracting(Result::check, Result::status)
@@ -131,7 +131,7 @@ final class VersionedOpeningTest {
     }
 
     @Test
-    void missingRightsAndAWrongClockAreFindings() {
+    void missingPermissionsAndAWrongClockAreReported() {
         scene.server.jump(Duration.ofHours(1));
 
         assertThat(findings(readOnly())).containsExactly(Check.RIGHTS, Check.CLOCK);

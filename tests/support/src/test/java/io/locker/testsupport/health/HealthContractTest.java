@@ -25,7 +25,7 @@ final class HealthContractTest extends HealthContract {
 
     @Test
     @Plants(Question.SPACE)
-    void aTestMustSeeTheFault() {
+    void aTestFailsIfItsPlantedFaultIsNotReported() {
         observe(quota(8));
         assertThatThrownBy(() -> assertFaultAndControl(Question.SPACE)).hasMessageContaining("is a finding");
         observe(quota(9));

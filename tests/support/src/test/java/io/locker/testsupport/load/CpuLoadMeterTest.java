@@ -33,7 +33,7 @@ final class CpuLoadMeterTest {
     }
 
     @Test
-    void aSystemThatDoesNotTellCountsAsIdle() {
+    void aSystemWithoutLoadStatisticsCountsAsIdle() {
         assertThat(new CpuLoadMeter(folder.resolve("missing")).sample()).isZero();
     }
 }

@@ -28,7 +28,7 @@ final class PortsTest {
     }
 
     @Test
-    void aPortAtWhichSomebodyListensIsLeftOut() throws Exception {
+    void aPortThatIsInUseIsSkipped() throws Exception {
         Ports ports = new Ports();
         int taken = ports.choose() + 1;
 
