@@ -1,5 +1,6 @@
 package io.locker.zookeeper;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.spi.TimeSource;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -29,11 +30,18 @@ final class BatchQueue<T extends BatchQueue.Transaction> {
     private final BiConsumer<List<T>, Runnable> sender;
     private final TimeSource time;
     private final ReentrantLock lock = new ReentrantLock();
+
+    @GuardedBy("lock")
     private final Queue<T> waiting = new ArrayDeque<>();
+
+    @GuardedBy("lock")
     private int inFlight;
+
+    @GuardedBy("lock")
     private boolean gathering;
 
     /** At most {@link #MAX_BYTES}, because a heartbeat waits behind all batches in flight. */
+    @GuardedBy("lock")
     private long bytesInFlight;
 
     interface Transaction {
@@ -57,7 +65,7 @@ final class BatchQueue<T extends BatchQueue.Transaction> {
     void submit(T transaction) {
         if (enqueue(transaction)) {
             boolean unused = time.await(time.nanos() + GATHERING.toNanos(), transaction.reply());
-            update(() -> gathering = false);
+            endGathering();
         }
         sendDueBatches();
     }
@@ -83,10 +91,15 @@ final class BatchQueue<T extends BatchQueue.Transaction> {
     }
 
     private void onEnd(List<T> batch) {
-        update(() -> {
+        lock.lock();
+        try {
             inFlight--;
-            batch.forEach(transaction -> bytesInFlight -= transaction.bytes());
-        });
+            for (T transaction : batch) {
+                bytesInFlight -= transaction.bytes();
+            }
+        } finally {
+            lock.unlock();
+        }
         sendDueBatches();
     }
 
@@ -112,15 +125,16 @@ final class BatchQueue<T extends BatchQueue.Transaction> {
         }
     }
 
+    @GuardedBy("lock")
     private boolean fits(T next, List<T> batch) {
         return bytesInFlight + next.bytes() <= MAX_BYTES
                 && (batch.isEmpty() || batch.get(0).client().equals(next.client()));
     }
 
-    private void update(Runnable change) {
+    private void endGathering() {
         lock.lock();
         try {
-            change.run();
+            gathering = false;
         } finally {
             lock.unlock();
         }

@@ -1,5 +1,6 @@
 package io.locker.internal.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.LockException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.spi.TimeSource;
@@ -98,9 +99,11 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
     private final Lane unflushed = new Lane();
 
     /** The number of callers whose batch has ended, but which have not woken up yet. */
+    @GuardedBy("mutex")
     private int waking;
 
     /** The number of requests in flight, of both lanes. */
+    @GuardedBy("mutex")
     private int requests;
 
     /** Creates a group commit for writes whose deadlines are times of the given clock. */
@@ -153,6 +156,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
      * With many callers, one large batch at a time is more efficient than several small ones. Callers that are waking
      * up will send their next write at once, and the first of them would be sent alone while the others queue.
      */
+    @GuardedBy("mutex")
     private boolean hasRoom(Lane lane) {
         int callers = flushed.callers() + unflushed.callers();
         return waking == 0 && lane.inFlight < (callers > 2 * limits.parallelism() ? 1 : limits.parallelism());
@@ -162,6 +166,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
      * Returns whether the queue is sent beside the batches in flight. It must have its share of the callers, or a few
      * would take all connections. More callers than a batch can take overlap by filling their batches.
      */
+    @GuardedBy("mutex")
     private boolean mayOverlap(Lane lane) {
         int callers = flushed.callers() + unflushed.callers() + waking;
         return requests < limits.parallelism()
@@ -170,6 +175,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
                 && lane.batchNanos < SLOW_BATCH_ROUND_TRIPS * sender.roundTripNanos();
     }
 
+    @GuardedBy("mutex")
     private void signalIfRoom(Lane lane) {
         if (!lane.queue.isEmpty() && (hasRoom(lane) || mayOverlap(lane) || lane.queue.size() >= limits.writes())) {
             Caller first = lane.queue.iterator().next();
@@ -231,6 +237,7 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
     }
 
     /** Looks only at the front of the queue, because a long one may have no further write that fits. */
+    @GuardedBy("mutex")
     private List<Caller> takeBatch(Lane lane, Caller own) {
         long now = time.nanos();
         List<Caller> batch = new ArrayList<>(List.of(own));
