@@ -42,6 +42,9 @@ import org.springframework.util.function.SingletonSupplier;
 @SuppressWarnings("serial") // serializable only by inheritance
 public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor
         implements SmartInitializingSingleton {
+    /** The name of a bean that only the contexts of Spring's test framework have. */
+    public static final String TEST_MARKER = "lockerTestContextMarker";
+
     private static final Pointcut ANNOTATED = new AnnotationMatchingPointcut(null, Locked.class, true);
     private static final Pattern RETRY_ADVICE =
             Pattern.compile("org\\.springframework\\.(retry|resilience)\\..*Retry.*");

@@ -7,12 +7,14 @@ import io.locker.guards.jdbc.StaleSnapshotException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
@@ -22,9 +24,11 @@ final class TransactionGuard {
     static final boolean AVAILABLE = ClassUtils.isPresent(
             "org.springframework.jdbc.datasource.ConnectionHolder", TransactionGuard.class.getClassLoader());
 
+    private final ListableBeanFactory beans;
     private final SingletonSupplier<JdbcGuard> guard;
 
-    TransactionGuard(BeanFactory beans) {
+    TransactionGuard(ListableBeanFactory beans) {
+        this.beans = beans;
         guard = SingletonSupplier.of(
                 () -> beans.getBeanProvider(JdbcGuard.class).getIfUnique(JdbcGuard::new));
     }
@@ -57,10 +61,17 @@ final class TransactionGuard {
                     checked |= checkIfInTransaction(holder.getConnection());
                 }
             }
-            if (!checked) {
+            if (!checked && !isTestWithoutTransactions()) {
                 throw new IllegalStateException(
                         "@Locked(guard = true) needs a JPA or JDBC transaction; add @Transactional." + names());
             }
+        }
+
+        /** Spring ignores {@code @Transactional} in a slice such as {@code @WebMvcTest}, so nothing needs a guard. */
+        private boolean isTestWithoutTransactions() {
+            return owner.beans.containsBean(LockedPostProcessor.TEST_MARKER)
+                    && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(owner.beans, TransactionManager.class).length
+                            == 0;
         }
 
         private boolean checkIfInTransaction(Connection connection) {

@@ -14,6 +14,7 @@ import io.locker.spi.BackendProvider;
 import io.locker.spi.BackendUri;
 import io.locker.spi.StoreBackend;
 import io.locker.spi.TimeSource;
+import io.locker.spring.LockedPostProcessor;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -38,9 +39,6 @@ record LockerFactory(
         ConfigurableListableBeanFactory beans,
         BooleanSupplier contextStopped) {
     static final String BEAN_NAME = "locker";
-
-    /** The name of a bean that only the contexts of Spring's test framework have. */
-    static final String TEST_MARKER = "lockerTestContextMarker";
 
     private static final Duration PAUSE = Duration.ofMillis(250);
     private static final Logger LOG = System.getLogger(LockerFactory.class.getName());
@@ -80,7 +78,7 @@ record LockerFactory(
     /** A test may exclude the connection's auto-configuration. A missing library is a mistake in the application. */
     private boolean isTestWithout(LockerProperties.Connection use) {
         ClassLoader loader = beans.getBeanClassLoader();
-        return beans.containsBean(TEST_MARKER)
+        return beans.containsBean(LockedPostProcessor.TEST_MARKER)
                 && ClassUtils.isPresent(use.beanType, loader)
                 && BeanFactoryUtils.beanNamesForTypeIncludingAncestors(
                                         beans, ClassUtils.resolveClassName(use.beanType, loader))

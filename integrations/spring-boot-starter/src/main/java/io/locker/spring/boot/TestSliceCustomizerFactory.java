@@ -35,7 +35,7 @@ final class TestSliceCustomizerFactory implements ContextCustomizerFactory {
         @Override
         public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
             if (context instanceof GenericApplicationContext generic) {
-                generic.getBeanFactory().registerSingleton(LockerFactory.TEST_MARKER, this);
+                generic.getBeanFactory().registerSingleton(LockedPostProcessor.TEST_MARKER, this);
                 // This runs after the test's configuration classes have registered their beans.
                 generic.addBeanFactoryPostProcessor(beans -> addIfSlice(generic, beans));
             }

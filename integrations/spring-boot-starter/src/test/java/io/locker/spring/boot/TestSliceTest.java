@@ -6,15 +6,19 @@ import io.locker.spring.CurrentHolds;
 import io.locker.spring.Locked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.autoconfigure.jdbc.JdbcTest;
 import org.springframework.boot.test.autoconfigure.web.servlet.WebMvcTest;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.RestController;
@@ -52,6 +56,13 @@ class TestSliceTest {
         public String show(@ModelAttribute("held") String held) {
             return held;
         }
+
+        @GetMapping("/guarded")
+        @Locked(value = "page", guard = true)
+        @Transactional
+        public String guarded() {
+            return held();
+        }
     }
 
     @Test
@@ -76,15 +87,19 @@ class TestSliceTest {
         }
     }
 
-    @Test
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/guarded"})
     @Tag("ci")
-    void aHandlerLocksBeforeBindingInASlice() throws Exception {
-        try (var context = (ConfigurableApplicationContext)
-                new TestContextManager(WebSlice.class).getTestContext().getApplicationContext()) {
-            var result = context.getBean(MockMvc.class)
-                    .perform(MockMvcRequestBuilders.get("/"))
+    void aHandlerRunsUnderItsLockInASliceWithoutTransactions(String path) throws Exception {
+        TestContext test = new TestContextManager(WebSlice.class).getTestContext();
+        try {
+            var result = test.getApplicationContext()
+                    .getBean(MockMvc.class)
+                    .perform(MockMvcRequestBuilders.get(path))
                     .andReturn();
             assertThat(result.getResponse().getContentAsString()).isEqualTo("page");
+        } finally {
+            test.markApplicationContextDirty(null);
         }
     }
 }
