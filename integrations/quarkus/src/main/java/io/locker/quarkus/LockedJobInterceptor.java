@@ -3,6 +3,9 @@ package io.locker.quarkus;
 import io.locker.Locker;
 import io.locker.jobs.LockJob;
 import jakarta.annotation.Priority;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.BeforeDestroyed;
+import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -30,6 +33,12 @@ final class LockedJobInterceptor {
     @Singleton
     static final class Methods {
         private final Map<Method, JobMethod> parsed = new ConcurrentHashMap<>();
+        private volatile boolean stopping;
+
+        /** The scheduler may still deliver a tick after {@link LockerFactory} has closed the client. */
+        void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object event) {
+            stopping = true;
+        }
     }
 
     @Inject
@@ -64,6 +73,9 @@ final class LockedJobInterceptor {
                 job.runUnder(current.get(), Optional::empty, hold -> call.proceed());
                 return null;
             });
+        }
+        if (methods.stopping) {
+            return null;
         }
         job.runIf(firing.condition(), firing.schedule(), hold -> {
             CountedHold lent = new CountedHold(hold);

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Stands in for the container: calls the interceptor, and inside it begins a transaction as the method asks. */
 final class Calls {
     final CurrentHolds holds = new CurrentHolds();
+    final LockedJobInterceptor.Methods methods = new LockedJobInterceptor.Methods();
     private final TransactionHolds transactions = new TransactionHolds(holds, Narayana.REGISTRY);
     private final LockedInterceptor interceptor;
     private final LockedJobInterceptor jobs;
@@ -25,8 +26,7 @@ final class Calls {
         this.bean = bean;
         Settings settings = new Settings(name -> Optional.ofNullable(properties.get(name)));
         interceptor = new LockedInterceptor(() -> locker, settings, holds, transactions);
-        jobs = new LockedJobInterceptor(
-                () -> locker, settings, holds, transactions, new LockedJobInterceptor.Methods());
+        jobs = new LockedJobInterceptor(() -> locker, settings, holds, transactions, methods);
     }
 
     static Method method(Class<?> bean, String name) {

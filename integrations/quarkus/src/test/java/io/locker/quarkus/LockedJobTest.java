@@ -92,6 +92,25 @@ class LockedJobTest {
     }
 
     @Test
+    void anInstanceThatShutsDownLeavesTheTickToTheOthers() throws Exception {
+        first.methods.stop("event");
+
+        first.call("report", () -> runs.addAndGet(10), execution("report", 0));
+        second.call("report", runs::incrementAndGet, execution("report", 0));
+
+        assertThat(runs).hasValue(1);
+    }
+
+    @Test
+    void aDirectCallStillRunsDuringShutdown() throws Exception {
+        first.methods.stop("event");
+
+        first.call("report", runs::incrementAndGet, (Object) null);
+
+        assertThat(runs).hasValue(1);
+    }
+
+    @Test
     void aLostLockRollsBackAndIsRecorded() {
         Callable<?> breaking = () -> locks.locker().lock("poll").breakHolds("stuck");
         assertThatThrownBy(() -> first.call("poll", breaking, execution("poll", 0)))
