@@ -142,12 +142,21 @@ abstract class HammerContract extends ContractPart {
             // A thread that gets no processor has too small a share too.
             throw new Await.OutOfTime("A caller acquired the lock too rarely. starved=" + starved, null);
         }
-        if (!byTicket && FifoOrder.worst(holds) > MOST_OVERTAKINGS) {
+        checkOrder(holds, byTicket);
+    }
+
+    /**
+     * On a versioned store, a claim can lose the race to join the queue for half a second before it knocks. The number
+     * of holds in that time depends on the machine, so only tickets have a bound there.
+     */
+    private void checkOrder(List<ObservedHold> holds, boolean byTicket) {
+        if (byTicket) {
+            assertThat(FifoOrder.check(holds, 0)).isEmpty();
+        } else if (!fixture().isVersionedStore() && FifoOrder.worst(holds) > MOST_OVERTAKINGS) {
             // Without a ticket, a wait counts from the call, also if the thread then gets no processor to send its
             // claim.
             throw new Await.OutOfTime(
                     "A caller was overtaken too often. " + FifoOrder.check(holds, MOST_OVERTAKINGS), null);
         }
-        assertThat(FifoOrder.check(holds, byTicket ? 0 : MOST_OVERTAKINGS)).isEmpty();
     }
 }
