@@ -214,6 +214,15 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
     private @Nullable List<Caller> afterWait(Lane lane, Caller own) {
         mutex.lock();
         try {
+            return resume(lane, own);
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    @GuardedBy("mutex")
+    private @Nullable List<Caller> resume(Lane lane, Caller own) {
+        try {
             if (own.finished) {
                 waking--;
                 return List.of();
@@ -232,7 +241,6 @@ public final class GroupCommit<W extends GroupCommit.Write, R> {
         } finally {
             signalIfRoom(flushed);
             signalIfRoom(unflushed);
-            mutex.unlock();
         }
     }
 
