@@ -24,7 +24,9 @@ final class WatchdogTest {
 
     private static int exitCodeAfter(String silentSeconds, String script) {
         Programs.need("pgrep", "pgrep");
+        // CI would report these staged hangs as hangs of the build.
         return TestProcess.command(WATCHDOG, silentSeconds, "bash", "-c", script)
+                .environment("WATCHDOG_STACKS", "/dev/null")
                 .run()
                 .exitCode();
     }
