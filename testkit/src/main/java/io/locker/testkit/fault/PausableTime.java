@@ -93,6 +93,7 @@ public final class PausableTime implements TimeSource {
         private final long atNanos;
         private final Runnable task;
         private final AtomicBoolean over = new AtomicBoolean();
+        private volatile Timer timer = () -> {};
 
         Alarm(long atNanos, Runnable task) {
             this.atNanos = atNanos;
@@ -100,7 +101,10 @@ public final class PausableTime implements TimeSource {
         }
 
         void set() {
-            inner.at(inner.nanos() + Math.max(0, atNanos - nanos()), this::ring);
+            timer = inner.at(inner.nanos() + Math.max(0, atNanos - nanos()), this::ring);
+            if (over.get()) {
+                timer.cancel();
+            }
         }
 
         private void ring() {
@@ -123,6 +127,7 @@ public final class PausableTime implements TimeSource {
         @Override
         public void cancel() {
             over.set(true);
+            timer.cancel();
         }
     }
 }
