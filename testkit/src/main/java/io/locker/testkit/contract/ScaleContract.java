@@ -157,7 +157,8 @@ abstract class ScaleContract extends ContractPart {
     @Timeout(900)
     @DetectsKnownFault({"H1", "U8"})
     void veryManyNamesLeaveNothing() throws Exception {
-        takeAndForget(100_000, 8);
+        // A versioned store needs several durable writes for each name, and cannot combine those of different threads.
+        takeAndForget(fixture().isVersionedStore() ? 10_000 : 100_000, 8);
     }
 
     private void takeAndForget(int names, int threads) throws Exception {
