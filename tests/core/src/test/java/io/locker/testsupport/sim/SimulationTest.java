@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Whole worlds from many seeds: nothing happens in any of them that must not. */
 @Tag("alone")
 final class SimulationTest {
+    private static final long FIRST_SEED = Long.getLong("locker.sim.first", 0);
     private static final long SEEDS = Repetitions.of(400, 2_000, 160_000);
     private static final int SHOWN = 3;
 
@@ -27,7 +28,7 @@ final class SimulationTest {
         @Timeout(value = 1, unit = TimeUnit.HOURS) // for the seeds of the full build
         void variedRunsViolateNoInvariant() {
             long start = System.nanoTime();
-            Tally tally = new SimulationBatch(0, SEEDS).run();
+            Tally tally = new SimulationBatch(FIRST_SEED, SEEDS).run();
             System.out.println(tally.summary(Duration.ofNanos(System.nanoTime() - start)));
 
             List<String> reports = tally.bad().stream()
