@@ -22,6 +22,8 @@ import io.locker.api.TextCodec;
 import io.locker.client.LockClient;
 import io.locker.driver.ClientSettings;
 import io.locker.internal.provider.BackendProviderLookup;
+import io.locker.merging.ClientMergePoint;
+import io.locker.merging.ClientSingleFlight;
 import io.locker.service.ServiceConnector;
 import io.locker.spi.Backend;
 import io.locker.spi.BackendProvider;
@@ -270,7 +272,7 @@ public final class Locker implements AutoCloseable {
         LockName checked = named(name);
         Objects.requireNonNull(options, "options");
         Objects.requireNonNull(worker, "worker");
-        return client.mergePoints(checked).mergePoint(checked, options, worker);
+        return new ClientMergePoint<>(client.mergePoints(checked), checked, options, worker);
     }
 
     /**
@@ -295,7 +297,7 @@ public final class Locker implements AutoCloseable {
      */
     public <T> SingleFlight<T> singleFlight(String name, TextCodec<T> codec) {
         LockName checked = named(name);
-        return client.mergePoints(checked).singleFlight(checked, Objects.requireNonNull(codec, "codec"));
+        return new ClientSingleFlight<>(client.mergePoints(checked), checked, Objects.requireNonNull(codec, "codec"));
     }
 
     /**
@@ -311,7 +313,8 @@ public final class Locker implements AutoCloseable {
      */
     public <T> SingleFlight<T> singleFlight(String name, TextCodec<T> codec, Duration maxRunTime) {
         LockName checked = named(name);
-        return client.mergePoints(checked).singleFlight(checked, Objects.requireNonNull(codec, "codec"), maxRunTime);
+        return new ClientSingleFlight<>(
+                client.mergePoints(checked), checked, Objects.requireNonNull(codec, "codec"), maxRunTime);
     }
 
     /**

@@ -12,18 +12,20 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The merge point of one client, one name and one worker; what is submitted goes with all that the client submits. */
-final class ClientMergePoint<O, R> implements MergePoint<O, R> {
+public final class ClientMergePoint<O, R> implements MergePoint<O, R> {
     private final MergePointRegistry points;
     private final LockName name;
     private final MergeOptions<O, R> options;
     private final MergeWorkerConfig work;
 
-    ClientMergePoint(MergePointRegistry points, LockName name, MergeOptions<O, R> options, Worker<O, R> worker) {
+    /** Creates a merge point. No I/O. */
+    public ClientMergePoint(MergePointRegistry points, LockName name, MergeOptions<O, R> options, Worker<O, R> worker) {
         this.points = points;
         this.name = name;
         this.options = options;
         ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
-        work = MergeWorkerConfig.of(options, new TypedWorker<>(worker, options, classLoader, points.maxRunTime()));
+        Optional<Duration> maxRunTime = points.workerOptions().maxRunTime();
+        work = MergeWorkerConfig.of(options, new TypedWorker<>(worker, options, classLoader, maxRunTime));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.locker.api.LockName;
 import io.locker.api.MergeOptions;
 import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
+import io.locker.api.WorkerOptions;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,14 +16,24 @@ import org.jspecify.annotations.Nullable;
  * A computation that one does for all: a merge point on which each process has one operation under way, and whose turn
  * gives the outcome of one computation to all that wait.
  */
-final class ClientSingleFlight<T> implements SingleFlight<T> {
+public final class ClientSingleFlight<T> implements SingleFlight<T> {
     private final MergePointRegistry points;
     private final LockName name;
     private final TextCodec<T> codec;
     private final Optional<Duration> maxRunTime;
 
-    ClientSingleFlight(MergePointRegistry points, LockName name, TextCodec<T> codec, Optional<Duration> maxRunTime) {
-        this.maxRunTime = maxRunTime;
+    /** Creates a single flight with the client's time limit. No I/O. */
+    public ClientSingleFlight(MergePointRegistry points, LockName name, TextCodec<T> codec) {
+        this(points, name, codec, points.workerOptions());
+    }
+
+    /** Creates a single flight with its own time limit. No I/O. */
+    public ClientSingleFlight(MergePointRegistry points, LockName name, TextCodec<T> codec, Duration maxRunTime) {
+        this(points, name, codec, points.workerOptions().withMaxRunTime(maxRunTime));
+    }
+
+    private ClientSingleFlight(MergePointRegistry points, LockName name, TextCodec<T> codec, WorkerOptions options) {
+        maxRunTime = options.maxRunTime();
         this.points = points;
         this.name = name;
         this.codec = codec;

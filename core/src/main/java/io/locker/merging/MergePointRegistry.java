@@ -4,9 +4,7 @@ import io.locker.api.LimitReachedException;
 import io.locker.api.LockName;
 import io.locker.api.LockTimeoutException;
 import io.locker.api.MergeOptions;
-import io.locker.api.MergePoint;
-import io.locker.api.SingleFlight;
-import io.locker.api.TextCodec;
+import io.locker.api.WorkerOptions;
 import io.locker.merging.InFlightComputations.Flight;
 import io.locker.merging.ResultWaiter.TimeLimit;
 import io.locker.spi.TimeSource;
@@ -14,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -46,44 +43,8 @@ public final class MergePointRegistry {
         context = MergeContext.of(claims, client);
     }
 
-    /**
-     * Returns a merge point. No I/O.
-     *
-     * @param name its name
-     * @param options the codecs and limits
-     * @param worker applies a batch
-     * @param <O> the type of an operation
-     * @param <R> the type of a result
-     * @return the merge point
-     */
-    public <O, R> MergePoint<O, R> mergePoint(
-            LockName name, MergeOptions<O, R> options, MergePoint.Worker<O, R> worker) {
-        return new ClientMergePoint<>(this, name, options, worker);
-    }
-
-    /**
-     * Returns a single flight. No I/O.
-     *
-     * @param name its name
-     * @param codec the codec for the result
-     * @param <T> the type of the result
-     * @return the single flight
-     */
-    public <T> SingleFlight<T> singleFlight(LockName name, TextCodec<T> codec) {
-        return new ClientSingleFlight<>(this, name, codec, maxRunTime());
-    }
-
-    /** Returns a single flight with its own time limit. No I/O. */
-    public <T> SingleFlight<T> singleFlight(LockName name, TextCodec<T> codec, Duration maxRunTime) {
-        return new ClientSingleFlight<>(
-                this,
-                name,
-                codec,
-                claims.workerOptions().withMaxRunTime(maxRunTime).maxRunTime());
-    }
-
-    Optional<Duration> maxRunTime() {
-        return claims.workerOptions().maxRunTime();
+    WorkerOptions workerOptions() {
+        return claims.workerOptions();
     }
 
     @Nullable

@@ -28,7 +28,7 @@ class MergePointTest {
     private final FakeLock lock = new FakeLock();
 
     private static MergePoint<Integer, Integer> point(MergePointRegistry client, Shop shop) {
-        return client.mergePoint(FakeLock.NAME, Shop.NUMBERS, shop);
+        return new ClientMergePoint<>(client, FakeLock.NAME, Shop.NUMBERS, shop);
     }
 
     private static <T> T get(CompletableFuture<T> future) throws Exception {
@@ -76,12 +76,13 @@ class MergePointTest {
     @Test
     void aBatchWithAnUnknownOutcomeIsNotTriedAgain() throws Exception {
         Shop shop = new Shop();
-        MergePoint<Integer, Integer> point = lock.client("a").mergePoint(FakeLock.NAME, Shop.NUMBERS, batch -> {
-            shop.apply(batch);
-            if (batch.operations().size() > 1) {
-                throw new OutcomeUnknownException("The commit got no answer.", null);
-            }
-        });
+        MergePoint<Integer, Integer> point =
+                new ClientMergePoint<>(lock.client("a"), FakeLock.NAME, Shop.NUMBERS, batch -> {
+                    shop.apply(batch);
+                    if (batch.operations().size() > 1) {
+                        throw new OutcomeUnknownException("The commit got no answer.", null);
+                    }
+                });
         CompletableFuture<Integer> first = point.submitAsync(1);
         shop.awaitBatch();
         List<CompletableFuture<Integer>> later = List.of(point.submitAsync(10), point.submitAsync(100));
@@ -223,11 +224,12 @@ class MergePointTest {
 
     @Test
     void textOperationsAndResultsArriveUnchanged() throws Exception {
-        MergePoint<String, String> echo = lock.client("a").mergePoint(FakeLock.NAME, MergeOptions.text(), batch -> {
-            for (MergedOperation<String, String> one : batch.operations()) {
-                one.settle(one.value() + one.value());
-            }
-        });
+        MergePoint<String, String> echo =
+                new ClientMergePoint<>(lock.client("a"), FakeLock.NAME, MergeOptions.text(), batch -> {
+                    for (MergedOperation<String, String> one : batch.operations()) {
+                        one.settle(one.value() + one.value());
+                    }
+                });
         for (String text : List.of("", "\n", "a:b\r\n1:2:", "\0", "größer \u2028 \uD83D\uDE00", "%20 + -")) {
             assertThat(echo.submit(text)).isEqualTo(text + text);
         }
@@ -240,7 +242,7 @@ class MergePointTest {
     void anExceededLimitIsReportedAtOnce() throws Exception {
         Shop shop = new Shop();
         MergePoint<Integer, Integer> point =
-                lock.client("a").mergePoint(FakeLock.NAME, Shop.NUMBERS.mostWaiting(2), shop);
+                new ClientMergePoint<>(lock.client("a"), FakeLock.NAME, Shop.NUMBERS.mostWaiting(2), shop);
         CompletableFuture<Integer> one = point.submitAsync(1);
         CompletableFuture<Integer> two = point.submitAsync(2);
 
@@ -256,7 +258,7 @@ class MergePointTest {
         MergePointRegistry client = lock.client("a");
         MergePoint<Integer, Integer> inner = point(client, Shop.open());
         MergePoint<Integer, Integer> outer =
-                client.mergePoint(FakeLock.NAME, Shop.NUMBERS, batch -> batch.settleAll(inner.submit(1)));
+                new ClientMergePoint<>(client, FakeLock.NAME, Shop.NUMBERS, batch -> batch.settleAll(inner.submit(1)));
 
         assertThatThrownBy(() -> get(outer.submitAsync(1)))
                 .hasCauseInstanceOf(OperationFailedException.class)
@@ -274,8 +276,11 @@ class MergePointTest {
 
     @Test
     void anOverlongTextIsRefused() {
-        MergePoint<String, String> texts = lock.client("a")
-                .mergePoint(FakeLock.NAME, MergeOptions.text().longestResult(3), batch -> batch.settleAll("1234"));
+        MergePoint<String, String> texts = new ClientMergePoint<>(
+                lock.client("a"),
+                FakeLock.NAME,
+                MergeOptions.text().longestResult(3),
+                batch -> batch.settleAll("1234"));
 
         assertThatThrownBy(() -> texts.submit("a".repeat(MergeOptions.MAX_TEXT + 1)))
                 .isInstanceOf(LimitReachedException.class);
@@ -306,7 +311,7 @@ class MergePointTest {
     void aBatchStaysWithinItsMaximumSize() throws Exception {
         Shop shop = new Shop();
         MergePoint<Integer, Integer> point =
-                lock.client("a").mergePoint(FakeLock.NAME, Shop.NUMBERS.largestBatch(4), shop);
+                new ClientMergePoint<>(lock.client("a"), FakeLock.NAME, Shop.NUMBERS.largestBatch(4), shop);
         CompletableFuture<Integer> first = point.submitAsync(1);
         shop.awaitBatch();
         List<CompletableFuture<Integer>> later =

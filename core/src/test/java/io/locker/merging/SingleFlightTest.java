@@ -30,7 +30,7 @@ class SingleFlightTest {
     private final CountDownLatch mayEnd = new CountDownLatch(1);
 
     private static SingleFlight<String> flight(MergePointRegistry client) {
-        return client.singleFlight(FakeLock.NAME, TextCodec.text());
+        return new ClientSingleFlight<>(client, FakeLock.NAME, TextCodec.text());
     }
 
     private String compute() throws InterruptedException {

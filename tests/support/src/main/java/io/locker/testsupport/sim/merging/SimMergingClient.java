@@ -10,6 +10,8 @@ import io.locker.api.OperationFailedException;
 import io.locker.api.OutcomeUnknownException;
 import io.locker.api.SingleFlight;
 import io.locker.api.TextCodec;
+import io.locker.merging.ClientMergePoint;
+import io.locker.merging.ClientSingleFlight;
 import io.locker.merging.MergePointRegistry;
 import io.locker.testsupport.sim.world.CallerEnvironment;
 import io.locker.testsupport.sim.world.CallerProcess;
@@ -53,11 +55,12 @@ final class SimMergingClient {
         SimWorkClaimSender sender = new SimWorkClaimSender(world, process, threads, dice.split());
         process.listen(sender);
         MergePointRegistry registry = new MergePointRegistry(sender, "p" + process.number());
-        point = registry.mergePoint(
+        point = new ClientMergePoint<>(
+                registry,
                 new LockName("merged"),
                 MergeOptions.text().largestBatch(1 + dice.below(8)),
                 new SimMergeWorker(world, sender, all.resource(), dice.split()));
-        flight = registry.singleFlight(new LockName("computed"), TextCodec.text());
+        flight = new ClientSingleFlight<>(registry, new LockName("computed"), TextCodec.text());
     }
 
     /** Starts one more caller, or lets a caller go on: at once or after a pause. */
