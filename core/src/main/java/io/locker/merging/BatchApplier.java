@@ -57,7 +57,9 @@ final class BatchApplier {
         // After an unknown outcome, another try could apply an operation twice, or report an applied one as failed.
         if (batch.size() == 1 || timedOut || failure instanceof OutcomeUnknownException) {
             OperationOutcome outcome = OperationOutcome.thrown(failure);
-            batch.forEach(one -> one.settle(outcome));
+            // An interrupted worker has no chance to find out whether an earlier holder applied an operation.
+            OperationOutcome ofWaiting = timedOut && !work.isFlight() ? outcome.asUnknown() : outcome;
+            batch.forEach(one -> one.settle(one.isNew() ? outcome : ofWaiting));
         } else {
             for (EncodedOperation one : batch) {
                 if (!identity.hold().isValid()) {

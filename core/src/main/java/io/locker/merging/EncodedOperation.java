@@ -11,6 +11,7 @@ final class EncodedOperation {
     private final String text;
     private final int longestResult;
     private long leastOpen;
+    private boolean isNew;
     private @Nullable OperationOutcome outcome;
 
     EncodedOperation(OperationId id, String text, long leastOpen, int longestResult) {
@@ -39,6 +40,15 @@ final class EncodedOperation {
     /** The client has said that it was answered up to here. */
     void raiseLeastOpen(long least) {
         leastOpen = Math.max(leastOpen, least);
+    }
+
+    /** Records that no other worker can have seen this operation. */
+    void markNew() {
+        isNew = true;
+    }
+
+    boolean isNew() {
+        return isNew;
     }
 
     boolean isSettled() {

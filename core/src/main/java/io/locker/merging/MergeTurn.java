@@ -230,6 +230,9 @@ final class MergeTurn {
      */
     private boolean start(EncodedOperation item) {
         Submission submission = notStarted.remove(item);
+        if (submission != null && !queue.mayBeApplied(submission)) {
+            item.markNew();
+        }
         if (submission == null || queue.markStarted(submission)) {
             return true;
         }

@@ -49,7 +49,7 @@ record OperationOutcome(Kind kind, String text, @Nullable Throwable cause) {
     static OperationOutcome thrown(Throwable failure) {
         boolean isUnknown = failure instanceof OutcomeUnknownException;
         OperationOutcome told = failure(isUnknown ? String.valueOf(failure.getMessage()) : failure.toString(), failure);
-        return isUnknown ? new OperationOutcome(Kind.UNKNOWN, told.text, failure) : told;
+        return isUnknown ? told.asUnknown() : told;
     }
 
     static OperationOutcome failure(String reason) {
@@ -59,6 +59,10 @@ record OperationOutcome(Kind kind, String text, @Nullable Throwable cause) {
     static OperationOutcome failure(String reason, @Nullable Throwable cause) {
         String cut = Texts.truncate(reason, LONGEST_REASON);
         return new OperationOutcome(Kind.FAILURE, Texts.isWellFormed(cut) ? cut : "The reason is no text.", cause);
+    }
+
+    OperationOutcome asUnknown() {
+        return new OperationOutcome(Kind.UNKNOWN, text, cause);
     }
 
     boolean isResult() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.Locker;
 import io.locker.api.DeadlockException;
+import io.locker.api.Hold;
 import io.locker.api.MergeOptions;
 import io.locker.api.MergePoint;
 import io.locker.api.OperationFailedException;
@@ -136,6 +137,33 @@ class HungWorkTest extends MergingFixture {
                 .hasSize(20);
 
         assertThat(started).hasValue(20);
+    }
+
+    @Test
+    void theTimeLimitFailsAnOperationThatNoOtherWorkerSaw() throws Exception {
+        MergePoint<String, String> point = client(WorkerOptions.defaults().withMaxRunTime(LIMIT))
+                .mergePoint("a", MergeOptions.text(), batch -> gate.get());
+
+        assertThat(outcomes(List.of(point.submitAsync("")))).containsExactly("OperationFailedException");
+    }
+
+    /** The earlier holder may have applied the operations, and the interrupted worker cannot say so. */
+    @Test
+    void theTimeLimitLeavesOperationsThatWaitedUnknown() throws Exception {
+        Locker earlier = client();
+        Hold hold = earlier.lock("a").acquire();
+        List<CompletableFuture<String>> answers = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            answers.add(client(WorkerOptions.defaults().withMaxRunTime(LIMIT))
+                    .mergePoint("a", MergeOptions.text(), batch -> gate.get())
+                    .submitAsync(""));
+        }
+        Await.until(
+                "both claims wait", () -> earlier.lock("a").inspect().waiters().size() == 2);
+
+        hold.close();
+
+        assertThat(outcomes(answers)).containsOnly("OutcomeUnknownException");
     }
 
     @Test
