@@ -82,9 +82,9 @@ final class PlannedWrite {
         }
 
         private boolean needsExpiryCheck() {
-            boolean isBlocked = isNoRoom(reply)
-                    || RecordSizeLimit.isRefusal(reply)
-                    || (reply instanceof Reply.Busy && !pending.settlesUnlessOthersWait());
+            boolean isBlocked =
+                    (reply instanceof Reply.Refused refused && refused.reason() == Reply.Refusal.LIMIT_REACHED)
+                            || (reply instanceof Reply.Busy && !pending.settlesUnlessOthersWait());
             return isBlocked && !pending.deadSessionsChecked;
         }
     }
@@ -219,7 +219,7 @@ final class PlannedWrite {
         return answered;
     }
 
-    /** Whether a try would be refused although the blocking sessions may be dead. */
+    /** Whether an operation would be refused although the sessions in its way, or in a full queue, may be dead. */
     boolean needsDeadSessionCheck() {
         return any(PlannedOperation::needsExpiryCheck);
     }

@@ -63,6 +63,12 @@ final class QueueMotion {
         return now - checkedAt >= (isMoving(now) ? HOLDER_CHECK_INTERVAL : pace.waiting());
     }
 
+    /** Every response postpones the poll, so a waiter in a client that keeps using the lock might never poll. */
+    boolean isCheckOverdue(long now) {
+        long limit = Math.max(HOLDER_CHECK_INTERVAL, 2 * pace.waiting());
+        return position >= 0 && now - positionSince >= limit && now - checkedAt >= limit;
+    }
+
     void checked(long now) {
         checkedAt = now;
         sawLife = true;

@@ -39,11 +39,6 @@ final class RecordSizeLimit {
         return maxBytes == Integer.MAX_VALUE ? null : new RecordSizeLimit(record, maxBytes / 2);
     }
 
-    /** Tests the type first, because the first call of a record's {@code equals} slows the command's start. */
-    static boolean isRefusal(Reply reply) {
-        return reply instanceof Reply.Refused && reply.equals(FULL);
-    }
-
     /** Returns whether there is room to apply an operation to a state. */
     boolean admits(PendingOperation pending, LockState state) {
         long growth = growth(pending, state);

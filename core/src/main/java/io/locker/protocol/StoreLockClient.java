@@ -382,6 +382,7 @@ public final class StoreLockClient {
         }
         compare(now);
         boolean isDue = polling && (!settings.profile().hasConflictingPosts() || motion.isCheckDue(now));
+        isDue |= motion.isCheckOverdue(now);
         checkDeadNext = sweeping || owesCheck || (isDue && claims.blockerWatch.anyWaits());
     }
 

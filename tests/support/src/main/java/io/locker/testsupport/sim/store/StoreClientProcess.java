@@ -211,12 +211,18 @@ final class StoreClientProcess implements CallerProcess {
      * data: elsewhere the protocol alone must leave none.
      */
     void sweep(List<LockName> names) {
+        endForgottenClaims(names);
+        names.forEach(name -> lockClient(name).removeDeadClaims(host.clock().now()));
+        pump();
+    }
+
+    /** Ends the own claims that a store has brought back by losing their releases. */
+    void endForgottenClaims(List<LockName> names) {
         ClientSession own = current;
         if (own != null && world.rules().loses()) {
             names.forEach(name -> wake(own.id(), name, null));
+            pump();
         }
-        names.forEach(name -> lockClient(name).removeDeadClaims(host.clock().now()));
-        pump();
     }
 
     /** Does whatever is to be done now, and sets the alarm for what is to be done later. */

@@ -190,6 +190,8 @@ public final class StoreWorld implements SimulatedWorld {
         promptness.begin(healedAt + scenario.settling());
         faults.heal();
         processes.forEach(StoreClientProcess::heal);
+        // Only the first waiter wakes a holder. If a rollback brings back both, the holder's clean-up frees the lock.
+        timeline.after(patience() / 2, () -> processes.forEach(process -> process.endForgottenClaims(storedNames())));
     }
 
     private void drain() {
@@ -232,11 +234,13 @@ public final class StoreWorld implements SimulatedWorld {
     /** Lets somebody clean up from time to time what the dead left behind, as every client does. */
     private void sweep() {
         if (!store.records().isEmpty()) {
-            List<LockName> names =
-                    store.records().keySet().stream().map(LockName::new).toList();
-            dice.pick(processes).sweep(names);
+            dice.pick(processes).sweep(storedNames());
             timeline.after(scenario.times().lease() / 2, this::sweep);
         }
+    }
+
+    private List<LockName> storedNames() {
+        return store.records().keySet().stream().map(LockName::new).toList();
     }
 
     @Override
