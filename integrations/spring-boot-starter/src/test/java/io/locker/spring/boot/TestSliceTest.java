@@ -1,6 +1,7 @@
 package io.locker.spring.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.locker.spring.CurrentHolds;
 import io.locker.spring.Locked;
@@ -76,6 +77,15 @@ class TestSliceTest {
                 .withUserConfiguration(LockerAutoConfiguration.class)
                 .withPropertyValues("locker.use=data-source")
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("needs a DataSource bean"));
+    }
+
+    @Test
+    void outsideATestAGuardWithoutTransactionsFails() {
+        new ApplicationContextRunner()
+                .withUserConfiguration(LockerAutoConfiguration.class, Page.class)
+                .withPropertyValues("locker.at=memory:")
+                .run(context -> assertThatThrownBy(context.getBean(Page.class)::guarded)
+                        .hasMessageContaining("needs a JPA or JDBC transaction"));
     }
 
     @Test
