@@ -58,13 +58,10 @@ public abstract class ProcessClaimCoordinator<C extends ProcessWideClaim> implem
         return index.isEmpty();
     }
 
-    /** Returns the known number of claims ahead of a caller; 0 if it is not waiting. */
+    /** Returns the known number of claims ahead of a ticket, which is never in a local queue; 0 unless it waits. */
     public final int position(ClaimId owner) {
         C claim = index.of(owner);
-        if (claim == null || (claim.phase == Phase.HELD && isOwner(owner, claim))) {
-            return 0;
-        }
-        return inFrontOf(claim) + (isOwner(owner, claim) ? 0 : claim.inFrontOf(owner));
+        return claim == null || claim.phase == Phase.HELD ? 0 : inFrontOf(claim);
     }
 
     // Operations of callers.

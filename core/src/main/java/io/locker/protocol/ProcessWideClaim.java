@@ -160,18 +160,6 @@ public abstract class ProcessWideClaim {
                 && id.session().equals(claim.id().session());
     }
 
-    /** Returns the number of callers ahead of the given one in the local queue. */
-    final int inFrontOf(ClaimId claim) {
-        int before = 0;
-        for (Claim waiting : localQueue) {
-            if (waiting.id().equals(claim)) {
-                return before;
-            }
-            before++;
-        }
-        return before;
-    }
-
     /**
      * Whether the local queue has a next caller, and other processes have not waited too long for a hand-over to it.
      */
