@@ -271,6 +271,17 @@ abstract class MultiLockContract extends ContractPart {
     }
 
     @Test
+    void closingOneReleasesOnlyThatOne() throws Exception {
+        Client client = fixture().client("x");
+        try (MultiHold hold = take(both(client))) {
+            hold.holds().get(1).close();
+
+            assertThat(client.lock(a()).tryAcquire()).isEmpty();
+            assertThat(client.lock(b()).tryAcquire()).get().satisfies(Hold::close);
+        }
+    }
+
+    @Test
     void noNameAtAllIsRefused() {
         Client client = fixture().client("x");
 
