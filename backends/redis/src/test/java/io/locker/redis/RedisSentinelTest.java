@@ -140,6 +140,9 @@ final class RedisSentinelTest {
             store.sessions().open(new NewSession("one", Duration.ofHours(2), "holder"), new WakeRecorder());
             assertThat(old.ask("EXPIRE", "{locker}:s:one", "600").isNumber(1)).isTrue();
             assertThat(old.ask("WAIT", "1", "10000").isNumber(1)).isTrue();
+            // The Sentinel cannot demote the old primary, so the client must leave it without being disconnected.
+            RedisReply denied = old.ask("ACL", "SETUSER", "default", "-slaveof", "-replicaof", "-client|kill");
+            assertThat(denied.text()).isEqualTo("OK");
 
             RedisReply unused = console.ask("SENTINEL", "FAILOVER", "mymaster");
 
