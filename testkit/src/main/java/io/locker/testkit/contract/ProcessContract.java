@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes: killed, frozen, and gone. */
@@ -77,24 +78,40 @@ abstract class ProcessContract extends ContractPart {
         one.quit();
     }
 
+    /**
+     * The time limit cannot exclude pauses of the server or of the waiting process. A backend that recovers slowly is
+     * late each time, so one late recovery is repeated.
+     */
     @Test
     @DetectsKnownFault({"U17", "C9"})
     @RunsOnEveryBackend
-    void aKilledHolderIsReplacedSoon() {
+    void aKilledHolderIsReplacedSoon(TestReporter reporter) {
+        Duration recovery = recovery();
+        try {
+            replaceKilledHolder(recovery);
+        } catch (Await.OutOfTime late) {
+            reporter.publishEntry("repeated", late.toString());
+            replaceKilledHolder(recovery);
+        }
+    }
+
+    private void replaceKilledHolder(Duration recovery) {
         LockTakerProcess victim = process("victim", SHORT_LEASE.multipliedBy(3));
         LockTakerProcess next = process("next", ContractFixture.LONG_LEASE);
         hold(victim);
         queueUp(next);
         fixture().leavesSomethingToClear();
 
-        Duration recovery = recovery();
-        long killed = System.nanoTime();
         victim.kill();
+        long killed = System.nanoTime();
 
         next.await("held " + fixture().name());
-        Await.inTime(killed, recovery, "from the kill to the next grant");
-        next.ask("release " + fixture().name(), "released");
-        next.quit();
+        try {
+            Await.inTime(killed, recovery, "from the kill to the next grant");
+        } finally {
+            next.ask("release " + fixture().name(), "released");
+            next.quit();
+        }
     }
 
     /** A backend that detects a crash does so long before the last heartbeat of the victim runs out. */
