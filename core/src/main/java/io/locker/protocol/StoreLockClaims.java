@@ -40,6 +40,8 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
     /** The highest token accepted before the current record. The shared grants of one write have equal tokens. */
     private long highestEarlierToken;
 
+    private boolean needsLastRead;
+
     /** A claim in a store. */
     static final class StoreClaim extends ProcessWideClaim {
         /** The operation that sends the claim to the store; null once it has completed. */
@@ -135,7 +137,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
         return acquire == null || acquire.sent || acquire.maybeDone;
     }
 
-    /** Returns whether the claim has had no response yet, or a request in flight is about to show its status. */
+    /** Returns whether the claim has had no response yet, or the next response will show its status. */
     @Override
     public boolean isDecidedSoon(StoreClaim claim) {
         PendingOperation acquire = claim.acquire;
@@ -143,7 +145,22 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
             acquire.timeIsUp = !acquire.sent;
             return true;
         }
-        return claim.phase == Phase.WAITING && pendingOperations.isAsking();
+        boolean isDecidedSoon = claim.phase == Phase.WAITING && (pendingOperations.isAsking() || leavesByPost(claim));
+        needsLastRead |= isDecidedSoon;
+        return isDecidedSoon;
+    }
+
+    /**
+     * A posted withdrawal also ends a grant whose wake-up is still on its way, so the client reads the record first. A
+     * swap would need no read, but the swaps of near waiters could keep a distant holder from releasing.
+     */
+    private boolean leavesByPost(StoreClaim claim) {
+        return !postsConflict && claim.localQueue.isEmpty() && !claim.asked.carriesWork();
+    }
+
+    /** Returns whether a timed-out claim stays in the queue until the client has seen another record. */
+    boolean needsLastRead() {
+        return needsLastRead;
     }
 
     @Override
@@ -398,6 +415,7 @@ final class StoreLockClaims extends ProcessClaimCoordinator<StoreLockClaims.Stor
      * failed.
      */
     void letHurriedGo(@Nullable LockException failure) {
+        needsLastRead = false;
         for (StoreClaim claim : all()) {
             PendingOperation acquire = claim.timeIsUp ? claim.acquire : null;
             if (acquire == null) {

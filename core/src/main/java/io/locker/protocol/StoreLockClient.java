@@ -256,7 +256,7 @@ public final class StoreLockClient {
             }
         }
         polling = now - nextPollAt >= 0 && needsPolling(now);
-        return polling || woken ? new BackendRequest.Read(name) : null;
+        return polling || woken || claims.needsLastRead() ? new BackendRequest.Read(name) : null;
     }
 
     private Set<String> suspects(long now) {
@@ -478,6 +478,7 @@ public final class StoreLockClient {
                 || woken
                 || awaitsInbox
                 || checkDeadNext
+                || claims.needsLastRead()
                 || !missedKeepers.isEmpty()
                 || callsForWrite();
     }

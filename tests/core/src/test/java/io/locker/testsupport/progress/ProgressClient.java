@@ -121,7 +121,7 @@ final class ProgressClient implements WakeListener {
             if (hasFailed && world.bug == Bug.FAILURE_IS_FINAL) {
                 throw new BackendUnavailableException("The connection is broken.", null);
             }
-            return world.store == Store.INBOX ? link.send(() -> apply(request)) : apply(request);
+            return world.store.hasInbox() ? link.send(() -> apply(request)) : apply(request);
         } catch (BackendUnavailableException e) {
             hasFailed = true;
             return new BackendResponse.Failed(e);
@@ -145,7 +145,7 @@ final class ProgressClient implements WakeListener {
 
     @Override
     public void wake(LockName name) {
-        time.at(time.nanos() + link.oneWay(), this::gap);
+        time.at(time.nanos() + link.wakeUpDelay(), this::gap);
     }
 
     @Override

@@ -40,15 +40,23 @@ final class ProgressSimulationTest {
     }
 
     @Test
+    void timedWaitersLoseFewGrantsToSlowWakeUps() {
+        DoubleSummaryStatistics share = runSeeds(ProgressCheck.TIMED_WAITERS_GET_HALF, Store.SLOW_INBOX);
+
+        assertThat(share.getMin()).as("the least share, from seed %d on", FIRST).isGreaterThan(0.9);
+    }
+
+    @Test
     void aBurstOfClientsDoesNotOverloadAStoreWithAFeed() {
         runSeeds(ProgressCheck.BURST_ON_A_BUSY_STORE_IS_CHEAP, Store.FEED);
     }
 
-    private static void runSeeds(ProgressCheck check, Store store) {
+    private static DoubleSummaryStatistics runSeeds(ProgressCheck check, Store store) {
         DoubleSummaryStatistics measured = LongStream.range(FIRST, FIRST + SEEDS)
                 .mapToDouble(seed -> run(check, store, seed))
                 .summaryStatistics();
         System.out.printf("check=%s store=%s min=%.2f max=%.2f%n", check, store, measured.getMin(), measured.getMax());
+        return measured;
     }
 
     private static double run(ProgressCheck check, Store store, long seed) {

@@ -43,7 +43,13 @@ final class ProgressWorld implements AutoCloseable {
         /** A versioned store with one. */
         FEED,
         /** A store with an inbox and wake-ups of its own. */
-        INBOX
+        INBOX,
+        /** The same with wake-ups that take up to 20 ms more, because the clients poll for them. */
+        SLOW_INBOX;
+
+        boolean hasInbox() {
+            return this == INBOX || this == SLOW_INBOX;
+        }
     }
 
     /** A mistake that stops or slows the work, but never lets two clients hold the lock. */
@@ -117,7 +123,7 @@ final class ProgressWorld implements AutoCloseable {
     ProgressClient open(long roundTripMillis, Duration lease) {
         Link link = new Link(roundTripMillis * MILLI);
         OpenRequest request = new OpenRequest(address, Duration.ofSeconds(5), link);
-        StoreBackend backend = store == Store.INBOX
+        StoreBackend backend = store.hasInbox()
                 ? (StoreBackend) new MemoryBackendProvider().open(request)
                 : VersionedBackend.open(new DistantStore(server.connect(threads), link), request);
         ProgressClient client = new ProgressClient(this, link, backend, "client" + ++clients, lease);
@@ -196,6 +202,10 @@ final class ProgressWorld implements AutoCloseable {
 
         long oneWay() {
             return random.between(roundTrip * 4 / 10, roundTrip * 6 / 10);
+        }
+
+        long wakeUpDelay() {
+            return oneWay() + (store == Store.SLOW_INBOX ? random.between(0, 20 * MILLI) : 0);
         }
 
         <T> T send(Supplier<T> request) {
