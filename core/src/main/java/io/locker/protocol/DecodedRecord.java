@@ -9,6 +9,7 @@ import io.locker.statemachine.InboxRequest;
 import io.locker.statemachine.LockDocumentCodec;
 import io.locker.statemachine.LockState;
 import io.locker.statemachine.OperationContext;
+import io.locker.statemachine.Reply;
 import io.locker.statemachine.StateMachineLimits;
 import io.locker.statemachine.StoredResults;
 import java.util.Collections;
@@ -22,9 +23,10 @@ import java.util.Set;
  * @param written the authoritative state, as stored in the document; must not be modified
  * @param coming the state after the next write: without dead sessions, with the inbox applied, at the store's current
  *     time. Grants that the document does not have are open. Must not be modified
- * @param hasDeadSessions whether the document has claims of sessions that are dead
+ * @param hasStaleClaims whether the document has claims of dead sessions, or the inbox has a claim that is refused. A
+ *     write that comes later could admit such a claim, although its caller has been told of the refusal
  */
-public record DecodedRecord(LockRecord record, LockState written, LockState coming, boolean hasDeadSessions) {
+public record DecodedRecord(LockRecord record, LockState written, LockState coming, boolean hasStaleClaims) {
 
     /**
      * Decodes a record.
@@ -81,14 +83,15 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
         for (String session : dead) {
             coming.dropSession(session, context);
         }
+        boolean hasStaleClaims = !dead.isEmpty() && !Collections.disjoint(written.sessions(), dead);
         for (InboxEntry entry : record.inbox()) {
             InboxRequest request = InboxRequest.decode(entry.request());
             if (!dead.contains(request.id().session())) {
-                coming.applyRequest(request, context);
+                Reply reply = coming.applyRequest(request, context);
+                hasStaleClaims |= reply instanceof Reply.Refused;
             }
         }
-        return new DecodedRecord(
-                record, written, coming, !dead.isEmpty() && !Collections.disjoint(written.sessions(), dead));
+        return new DecodedRecord(record, written, coming, hasStaleClaims);
     }
 
     /** Whether the next write needs to apply only its own operations, as on a lock without waiters. */
@@ -108,6 +111,6 @@ public record DecodedRecord(LockRecord record, LockState written, LockState comi
         return coming.hasOpenGrant()
                 || (!record.isEmpty() && coming.isIdle())
                 || record.inbox().size() > longestInbox
-                || hasDeadSessions;
+                || hasStaleClaims;
     }
 }
