@@ -300,13 +300,16 @@ class StoreLockClientTest {
         }
 
         @Test
-        void leavesTheQueue() {
+        void leavesTheQueueAfterALastRead() {
             wants(OWN);
             asks();
             isAnswered(false, record(5, OTHER));
             asks();
             isAnswered(true, record(6, OTHER, OWN));
             timeIsUp();
+            assertThat(asks()).isInstanceOf(BackendRequest.Read.class);
+
+            sees(record(6, OTHER, OWN));
 
             assertThat(asks())
                     .isInstanceOfSatisfying(
