@@ -41,6 +41,10 @@ final class MongoStore extends AbstractVersionedStore {
     private static final Map<String, Object> ITEM = Map.of(VALUE, 1, VERSION, 1, NOW, "$$NOW");
     private static final Map<String, Object> VERSION_ONLY = Map.of(VERSION, 1, NOW, "$$NOW");
     private static final Map<String, Object> DURABLY = Map.of("w", "majority", "j", true);
+
+    /** A standalone server confirms a write for a majority without waiting for its journal. */
+    private static final Map<String, Object> DURABLY_ALONE = Map.of("w", 1, "j", true);
+
     private static final String LINEARIZABLE = "linearizable";
     private static final int MAX_VALUE_BYTES = 1 << 20;
 
@@ -304,16 +308,21 @@ final class MongoStore extends AbstractVersionedStore {
     }
 
     private Document findAndModify(Document query, Map<String, Object> fields) {
-        return new Document("findAndModify", collection)
-                .append("query", query)
-                .append("fields", fields)
-                .append("writeConcern", DURABLY);
+        return new Document("findAndModify", collection).append("query", query).append("fields", fields);
     }
 
     /** Runs a {@code findAndModify}, and returns its document; empty if none matched. */
     private Optional<BsonDocument> modify(Document command, Attempt attempt) {
         long sentAt = clock.nanos();
-        BsonDocument response = connection.send(command, attempt);
+        boolean standalone = isStandalone();
+        BsonDocument response =
+                connection.send(command.append("writeConcern", standalone ? DURABLY_ALONE : DURABLY), attempt);
+        if (standalone && response.containsKey("operationTime")) {
+            throw new OutcomeUnknownException(
+                    "The MongoDB server has joined a replica set, and confirmed a request without a majority."
+                            + " collection=" + connection.namespace(),
+                    null);
+        }
         if (response.get("writeConcernError") instanceof BsonDocument error) {
             throw new OutcomeUnknownException(
                     "A majority of MongoDB's members did not confirm a request. collection=" + connection.namespace()

@@ -1,5 +1,6 @@
 package io.locker.mongodb.guard;
 
+import com.mongodb.ExplainVerbosity;
 import com.mongodb.ReadConcern;
 import com.mongodb.ReadPreference;
 import com.mongodb.WriteConcern;
@@ -9,14 +10,17 @@ import com.mongodb.client.model.FindOneAndUpdateOptions;
 import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.ReturnDocument;
 import com.mongodb.client.model.Updates;
+import com.mongodb.client.result.UpdateResult;
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.bson.BsonDocument;
 import org.bson.Document;
 import org.bson.conversions.Bson;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A guard that changes a document only if no later holder of the lock has presented its fencing token for it. The lock
@@ -36,6 +40,7 @@ public final class MongoDocumentGuard<T> {
     public static final String FIELD = "lockerToken";
 
     private final MongoCollection<T> documents;
+    private volatile @Nullable Boolean isStandalone;
 
     /**
      * Creates a guard. No I/O.
@@ -84,11 +89,15 @@ public final class MongoDocumentGuard<T> {
         // Without $eq, an id that is itself a document could act as a query.
         Bson document = new Document("_id", new Document("$eq", Objects.requireNonNull(id, "id")));
         Bson stale = Filters.gt(FIELD, offer.token().value());
+        boolean standalone = isStandalone(document);
         T updated = documents.findOneAndUpdate(
                 Filters.and(document, Filters.not(stale)),
                 update,
                 new FindOneAndUpdateOptions().returnDocument(ReturnDocument.AFTER));
         if (updated != null) {
+            if (standalone) {
+                awaitJournal(offer);
+            }
             return Optional.of(updated);
         }
         BsonDocument later = documents
@@ -100,5 +109,28 @@ public final class MongoDocumentGuard<T> {
                     offer, new FencingToken(later.getNumber(FIELD).longValue()));
         }
         return Optional.empty();
+    }
+
+    /** Asks the server once. Only a replica set or a router adds its logical time to a response. */
+    private boolean isStandalone(Bson document) {
+        Boolean known = isStandalone;
+        if (known == null) {
+            known = !documents
+                    .find(document)
+                    .explain(BsonDocument.class, ExplainVerbosity.QUERY_PLANNER)
+                    .containsKey("operationTime");
+            isStandalone = known;
+        }
+        return known;
+    }
+
+    /**
+     * A standalone server confirms a write for a majority without waiting for its journal. This write changes nothing
+     * and does wait. It is a second request because the server may have joined a replica set since it was asked.
+     */
+    private void awaitJournal(Offer offer) {
+        UpdateResult unused = documents
+                .withWriteConcern(WriteConcern.W1.withJournal(true))
+                .updateOne(Filters.in("_id", List.of()), record(offer));
     }
 }
