@@ -30,7 +30,7 @@ final class LateGrantTest {
     private static final StoreProfile VERSIONED = StoreProfile.DEFAULT.withConflictingPosts();
     private static final StoreProfile WITH_INBOX = StoreProfile.DEFAULT;
 
-    private StoreLockClient client;
+    private StoreLockClient client = newClient(VERSIONED);
     private long now;
 
     private void queueAndTimeOut(StoreProfile profile) {
@@ -38,9 +38,13 @@ final class LateGrantTest {
         client.want(new LockOperation.Withdraw(OWN, true), now);
     }
 
-    private void queue(StoreProfile profile) {
+    private static StoreLockClient newClient(StoreProfile profile) {
         StoreLockSettings settings = StoreLockSettings.of(60 * SECOND, LIMITS).with(profile);
-        client = new StoreLockClient(NAME, settings, new LingerDeadlines(), new TokenFloor(true), now);
+        return new StoreLockClient(NAME, settings, new LingerDeadlines(), new TokenFloor(true), 0);
+    }
+
+    private void queue(StoreProfile profile) {
+        client = newClient(profile);
         client.want(new LockOperation.Acquire(claim(OWN), LockOperation.WaitMode.QUEUE), now);
         answer(BackendRequest.Write.class, swap(false, record(5, OTHER)));
         answer(BackendRequest.Post.class, new BackendResponse.CurrentRecord(record(6, OTHER, OWN)));

@@ -34,11 +34,17 @@ final class MongoJournalTest {
             place.administer(Document.parse("{configureFailPoint: 'pauseJournalFlusherThread', mode: 'alwaysOn'}"));
 
             List<Integer> early = List.of(
-                    countEarly(place, "a", key -> store.get(key, TIMEOUT).orElseThrow()),
+                    countEarly(
+                            place,
+                            "a",
+                            key -> assertThat(store.get(key, TIMEOUT)).isPresent()),
                     countEarly(place, "b", key -> store.list(key, "", 1, TIMEOUT)),
                     countEarly(place, "c", key -> store.put(new Put(key, "1", "new", Set.of()), TIMEOUT)),
                     countEarly(place, "d", key -> store.delete(key, "1", TIMEOUT)),
-                    countEarly(place, "e", key -> guard.read(key, offer).orElseThrow()));
+                    countEarly(
+                            place,
+                            "e",
+                            key -> assertThat(guard.read(key, offer)).isPresent()));
 
             assertThat(early)
                     .as("early gets, lists, puts, deletes and guarded reads")
