@@ -223,7 +223,8 @@ class LockedJpaCallerTest {
     private static boolean waitsForTheLock(@Nullable Thread thread) {
         return thread != null
                 && Stream.of(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getClassName().endsWith(".CurrentHolds"));
+                        .anyMatch(frame -> frame.getClassName().endsWith(".CurrentHolds")
+                                && frame.getMethodName().equals("acquire"));
     }
 
     @Test
