@@ -4,12 +4,12 @@ import io.locker.cli.run.JdkSignals;
 import io.locker.cli.run.LinuxProcessInfo;
 import io.locker.cli.support.ExitCode;
 import io.locker.cli.support.Terminal;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -37,6 +37,7 @@ public final class TopScreen implements AutoCloseable {
     private final ReentrantLock mutex = new ReentrantLock();
 
     // Guarded by the mutex.
+    private final Tty tty = Tty.open();
     private Optional<String> savedMode = Optional.empty();
     private boolean shown;
     private boolean closed;
@@ -58,13 +59,14 @@ public final class TopScreen implements AutoCloseable {
         for (String name : List.of("ALRM", "USR1")) {
             JdkSignals.handle(name, number -> System.exit(ExitCode.ofSignal(number)));
         }
+        screen.suspendAtNextCtrlZ();
         screen.change(screen::enter);
         return screen;
     }
 
     /** Replaces the screen's contents. The function returns the lines that fit a number of rows and columns. */
     public void draw(BiFunction<Integer, Integer, List<String>> frame) {
-        Tty.Size size = Tty.size();
+        Tty.Size size = size();
         // Erasing the rest of the screen would also erase a character in the last column.
         String text = frame.apply(size.rows(), size.columns() - 1).stream()
                 .map(line -> CSI + "2K" + line)
@@ -77,6 +79,15 @@ public final class TopScreen implements AutoCloseable {
             if (shown) {
                 print(text);
             }
+        } finally {
+            mutex.unlock();
+        }
+    }
+
+    private Tty.Size size() {
+        mutex.lock();
+        try {
+            return tty.size();
         } finally {
             mutex.unlock();
         }
@@ -103,25 +114,32 @@ public final class TopScreen implements AutoCloseable {
         }
     }
 
-    /** Ctrl-Z reaches the whole job, and must not stop the {@code stty} that a change waits for. */
+    /** Runs a step unless the screen is closed. */
     private void change(Runnable step) {
         mutex.lock();
         try {
-            JdkSignals.ignore("TSTP");
-            step.run();
+            if (!closed) {
+                step.run();
+            }
         } finally {
-            JdkSignals.handle("TSTP", number -> change(this::suspend));
             mutex.unlock();
         }
     }
 
+    /** Further signals before the stop belong to it, and must not stop the process again once it continues. */
+    private void suspendAtNextCtrlZ() {
+        AtomicBoolean requested = new AtomicBoolean();
+        JdkSignals.handle("TSTP", number -> {
+            if (!requested.getAndSet(true)) {
+                change(this::suspend);
+            }
+        });
+    }
+
     private void enter() {
-        if (closed) {
-            return;
-        }
         if (!isInBackground()) {
-            savedMode = savedMode.or(Tty::mode);
-            savedMode.ifPresent(mode -> Tty.passKeys());
+            savedMode = savedMode.or(tty::mode);
+            savedMode.ifPresent(mode -> tty.passKeys());
         }
         if (!shown) {
             shown = true;
@@ -134,7 +152,7 @@ public final class TopScreen implements AutoCloseable {
             shown = false;
             print(LEAVE);
         }
-        savedMode.filter(mode -> !isInBackground()).ifPresent(Tty::restore);
+        savedMode.filter(mode -> !isInBackground()).ifPresent(tty::restore);
         savedMode = Optional.empty();
     }
 
@@ -144,13 +162,15 @@ public final class TopScreen implements AutoCloseable {
         continued.drainPermits();
         JdkSignals.reset("TSTP");
         try {
-            new ProcessBuilder("/bin/sh", "-c", "kill -s TSTP " + pid).start().waitFor();
-            boolean unused = continued.tryAcquire(STOP_SECONDS, TimeUnit.SECONDS);
-        } catch (IOException e) {
-            Terminal.say("Cannot suspend the process. why=" + e.getMessage());
+            if (tty.sendStop()) {
+                boolean unused = continued.tryAcquire(STOP_SECONDS, TimeUnit.SECONDS);
+            } else {
+                Terminal.say("Cannot suspend the process, because its helper shell is not running.");
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        suspendAtNextCtrlZ();
         redraw.release();
     }
 
@@ -178,6 +198,8 @@ public final class TopScreen implements AutoCloseable {
         change(() -> {
             closed = true;
             leave();
+            JdkSignals.reset("TSTP");
+            tty.close();
         });
     }
 }

@@ -1,32 +1,63 @@
 package io.locker.cli.top;
 
+import io.locker.cli.run.JdkSignals;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** The controlling terminal. Java can neither query it nor set its mode, so this class runs {@code stty}. */
-final class Tty {
+/**
+ * The controlling terminal. Java can neither query it nor set its mode, so a helper shell runs {@code stty}.
+ *
+ * <p>Ctrl-Z and Ctrl-C reach the whole job, and must neither stop nor kill an {@code stty} that this process waits for.
+ * The helper ignores them, so that this process need not, and misses none. It does not outlive this process.
+ *
+ * <p>This class is not thread-safe.
+ */
+final class Tty implements AutoCloseable {
     private static final File DEVICE = new File("/dev/tty");
     private static final Size DEFAULT_SIZE = new Size(24, 80);
-    private static final long STTY_SECONDS = 5;
 
-    /** Ctrl-C also reaches {@code stty}, so a user who repeats it may kill one. */
-    private static final int ATTEMPTS = 3;
+    /** Answers each line with one line. A request is {@code stop}, or the arguments of {@code stty}. */
+    private static final String HELPER = """
+            trap '' HUP INT QUIT TERM ALRM USR1
+            set -f
+            while read -r request; do
+                case $request in
+                    stop) kill -s TSTP $PPID; echo sent ;;
+                    *) echo "$(stty $request </dev/tty)" ;;
+                esac
+            done
+            """;
 
-    private Tty() {}
+    private final @Nullable Process helper;
+
+    private Tty(@Nullable Process helper) {
+        this.helper = helper;
+    }
 
     /** The size of a window in characters. */
     record Size(int rows, int columns) {}
 
+    /** Starts the helper, and leaves {@code SIGTSTP} ignored. Without a helper, the size and the mode are unknown. */
+    static Tty open() {
+        // The helper inherits this. A child that is stopped while it starts would block this process.
+        JdkSignals.ignore("TSTP");
+        try {
+            return new Tty(new ProcessBuilder("/bin/sh", "-c", HELPER)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start());
+        } catch (IOException noShell) {
+            return new Tty(null);
+        }
+    }
+
     /** Returns the current size, or a usual one if it is unknown. */
-    static Size size() {
-        return stty("size")
+    Size size() {
+        return ask("size")
                 .filter(size -> size.matches("[1-9][0-9]{0,3} [1-9][0-9]{0,3}"))
                 .map(size -> size.split(" ", 2))
                 .map(size -> new Size(Integer.parseInt(size[0]), Integer.parseInt(size[1])))
@@ -34,17 +65,22 @@ final class Tty {
     }
 
     /** Returns the current mode for {@link #restore}, or empty if there is no terminal. */
-    static Optional<String> mode() {
-        return stty("-g");
+    Optional<String> mode() {
+        return ask("-g");
     }
 
     /** Makes each key available at once and without an echo. Keys that send signals keep doing so. */
-    static void passKeys() {
-        var unused = stty("-icanon", "-echo", "min", "1", "time", "0");
+    void passKeys() {
+        var unused = ask("-icanon -echo min 1 time 0");
     }
 
-    static void restore(String mode) {
-        var unused = stty(mode);
+    void restore(String mode) {
+        var unused = ask(mode);
+    }
+
+    /** Sends {@code SIGTSTP} to this process, and returns false if there is no helper to send it. */
+    boolean sendStop() {
+        return ask("stop").isPresent();
     }
 
     /** Consumes the keys that have been typed. Does not block, because a read in the background stops the process. */
@@ -57,27 +93,25 @@ final class Tty {
         }
     }
 
-    private static Optional<String> stty(String... arguments) {
-        List<String> command = new ArrayList<>(List.of("stty"));
-        command.addAll(List.of(arguments));
-        try {
-            for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-                Process stty = new ProcessBuilder(command)
-                        .redirectInput(DEVICE)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start();
-                if (stty.waitFor(STTY_SECONDS, TimeUnit.SECONDS) && stty.exitValue() == 0) {
-                    try (InputStream out = stty.getInputStream()) {
-                        return Optional.of(new String(out.readAllBytes(), StandardCharsets.US_ASCII).strip());
-                    }
-                }
-                stty.destroyForcibly();
-            }
-        } catch (IOException noTerminal) {
+    private Optional<String> ask(String request) {
+        if (helper == null) {
             return Optional.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
-        return Optional.empty();
+        try {
+            helper.outputWriter().append(request).append('\n').flush();
+            return Optional.ofNullable(helper.inputReader().readLine())
+                    .map(String::strip)
+                    .filter(answer -> !answer.isEmpty());
+        } catch (IOException helperEnded) {
+            return Optional.empty();
+        }
+    }
+
+    /** Ends the helper. */
+    @Override
+    public void close() {
+        if (helper != null) {
+            helper.destroyForcibly();
+        }
     }
 }

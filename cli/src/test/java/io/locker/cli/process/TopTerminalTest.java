@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code locker top} on a pseudo-terminal, under a shell that does not repair the terminal's mode. */
 @Tag("ci")
@@ -40,6 +41,21 @@ final class TopTerminalTest extends CommandTest {
             trap : INT
             """;
 
+    /**
+     * Puts an {@code stty} on the path that signals the job as Ctrl-Z does, in the first call whose arguments match a
+     * pattern. With {@code COLUMNS}, the launcher makes no call of its own.
+     */
+    private static final String CTRL_Z_IN_STTY = """
+            mkdir bin
+            cat >bin/stty <<END
+            #!/bin/sh
+            case "\\$*" in PATTERN) mkdir signalled 2>/dev/null && kill -s TSTP 0 ;; esac
+            exec $(command -v stty) "\\$@"
+            END
+            chmod +x bin/stty
+            set -m; COLUMNS=68 PATH=$PWD/bin:$PATH TOP; report stopped; read line; fg; report ended
+            """;
+
     private Locker client;
 
     @BeforeEach
@@ -57,12 +73,17 @@ final class TopTerminalTest extends CommandTest {
         client.close();
     }
 
-    /** Runs a script in which TOP stands for the command, and waits for the first list. */
-    private TestProcess shell(String script) throws IOException {
+    /** Runs a script in which TOP stands for the command. */
+    private TestProcess startShell(String script) throws IOException {
         String top = Installation.shared().quoted() + " top";
         Files.writeString(file("script"), PRELUDE + script.replace("TOP", top) + "\n");
         List<String> command = withTerminal("exec sh " + file("script"));
-        TestProcess shell = start(command, Map.of("TERM", "xterm"), Redirect.PIPE);
+        return start(command, Map.of("TERM", "xterm"), Redirect.PIPE);
+    }
+
+    /** Runs such a script, and waits for the first list. */
+    private TestProcess shell(String script) throws IOException {
+        TestProcess shell = startShell(script);
         Await.until(FILLS_CACHE, "the list", () -> shell.out().contains("HOLDER"));
         return shell;
     }
@@ -105,6 +126,35 @@ final class TopTerminalTest extends CommandTest {
             shell.type("\n");
             awaitScreens(shell, stop.equals("first") ? 2 : 3);
         }
+        shell.type("q");
+
+        assertThat(shell.exitCode()).isZero();
+        assertThat(shell.out()).endsWith(LEAVE + "ended 0 restored\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-g", "-icanon*", "size"})
+    void ctrlZDuringACallOfSttyIsNotLost(String arguments) throws IOException {
+        TestProcess shell = startShell(CTRL_Z_IN_STTY.replace("PATTERN", arguments));
+
+        resumeAndQuit(shell);
+    }
+
+    @Test
+    void aSecondCtrlZBeforeTheStopDoesNotStopTopAgain() throws IOException {
+        // Only a saved mode has colons, so the second signal arrives while top restores it.
+        TestProcess shell = shell(CTRL_Z_IN_STTY.replace("PATTERN", "*:*"));
+
+        shell.type("\u001a");
+
+        resumeAndQuit(shell);
+    }
+
+    private void resumeAndQuit(TestProcess shell) {
+        shell.awaitOut("stopped 148 restored");
+        assertThat(file("signalled")).exists();
+        shell.type("\n");
+        awaitScreens(shell, 2);
         shell.type("q");
 
         assertThat(shell.exitCode()).isZero();
