@@ -3,18 +3,28 @@ package io.locker.mongodb.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.mongodb.ConnectionString;
+import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCommandException;
+import com.mongodb.MongoNamespace;
 import com.mongodb.WriteConcern;
+import com.mongodb.client.MongoClient;
+import com.mongodb.client.MongoClients;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.model.Filters;
 import com.mongodb.client.model.Updates;
+import com.mongodb.event.CommandListener;
+import com.mongodb.event.CommandStartedEvent;
 import io.locker.api.FencingToken;
 import io.locker.guards.Offer;
 import io.locker.guards.StaleTokenException;
 import io.locker.mongodb.MongoTestStore;
+import io.locker.testsupport.server.MongoLaunchConfig;
+import io.locker.testsupport.server.TestServers;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -70,6 +80,32 @@ final class MongoDocumentGuardTest {
     void aMissingDocumentIsNotCreated() {
         assertThat(write(3, 2_000)).isEmpty();
         assertThat(orders.countDocuments()).isEqualTo(2);
+    }
+
+    @Test
+    void onAReplicaSetOnlyTheFirstCallSendsAnExtraRequest() {
+        List<String> commands = new CopyOnWriteArrayList<>();
+        MongoClientSettings settings = MongoClientSettings.builder()
+                .applyConnectionString(new ConnectionString(
+                        TestServers.shared(MongoLaunchConfig.PLAIN).url()))
+                .addCommandListener(new CommandListener() {
+                    @Override
+                    public void commandStarted(CommandStartedEvent event) {
+                        commands.add(event.getCommandName());
+                    }
+                })
+                .build();
+        try (MongoClient client = MongoClients.create(settings)) {
+            MongoNamespace name = orders.getNamespace();
+            MongoDocumentGuard<Document> counted = new MongoDocumentGuard<>(
+                    client.getDatabase(name.getDatabaseName()).getCollection(name.getCollectionName()));
+
+            assertThat(counted.read(1, offer(2_000))).isPresent();
+            assertThat(counted.update(2, Updates.set("paid", true), offer(2_000)))
+                    .isPresent();
+
+            assertThat(commands).containsExactly("explain", "findAndModify", "findAndModify");
+        }
     }
 
     @Test
