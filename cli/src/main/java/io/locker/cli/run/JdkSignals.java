@@ -1,5 +1,6 @@
 package io.locker.cli.run;
 
+import java.io.IOException;
 import java.util.function.Consumer;
 import sun.misc.Signal;
 import sun.misc.SignalHandler;
@@ -26,12 +27,21 @@ public final class JdkSignals {
     }
 
     /**
-     * Ignores a signal, as do the processes that are started afterwards.
+     * Starts a process that ignores a signal from its first instruction on. This process ignores it only meanwhile.
      *
      * @param name without {@code SIG}
+     * @param builder describes the process
+     * @return the process
+     * @throws IOException if the process cannot be started
      */
-    public static void ignore(String name) {
-        Signal.handle(new Signal(name), SignalHandler.SIG_IGN);
+    public static Process startIgnoring(String name, ProcessBuilder builder) throws IOException {
+        Signal signal = new Signal(name);
+        SignalHandler previous = Signal.handle(signal, SignalHandler.SIG_IGN);
+        try {
+            return builder.start();
+        } finally {
+            Signal.handle(signal, previous);
+        }
     }
 
     /**

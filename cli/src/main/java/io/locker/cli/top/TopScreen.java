@@ -37,7 +37,8 @@ public final class TopScreen implements AutoCloseable {
     private final ReentrantLock mutex = new ReentrantLock();
 
     // Guarded by the mutex.
-    private final Tty tty = Tty.open();
+    private final Tty tty = new Tty();
+    private boolean readsKeys;
     private Optional<String> savedMode = Optional.empty();
     private boolean shown;
     private boolean closed;
@@ -73,7 +74,7 @@ public final class TopScreen implements AutoCloseable {
                 .collect(Collectors.joining("\n", CSI + "H", CSI + "J"));
         mutex.lock();
         try {
-            if (savedMode.isEmpty() && !isInBackground()) {
+            if (!readsKeys && !isInBackground()) {
                 change(this::enter);
             }
             if (shown) {
@@ -108,7 +109,7 @@ public final class TopScreen implements AutoCloseable {
     private boolean isQuitTyped() {
         mutex.lock();
         try {
-            return savedMode.isPresent() && !isInBackground() && Tty.typedKeys().contains("q");
+            return readsKeys && !isInBackground() && Tty.typedKeys().contains("q");
         } finally {
             mutex.unlock();
         }
@@ -140,6 +141,7 @@ public final class TopScreen implements AutoCloseable {
         if (!isInBackground()) {
             savedMode = savedMode.or(tty::mode);
             savedMode.ifPresent(mode -> tty.passKeys());
+            readsKeys = true;
         }
         if (!shown) {
             shown = true;
@@ -152,8 +154,12 @@ public final class TopScreen implements AutoCloseable {
             shown = false;
             print(LEAVE);
         }
-        savedMode.filter(mode -> !isInBackground()).ifPresent(tty::restore);
-        savedMode = Optional.empty();
+        readsKeys = false;
+        // A wrapper script stops at once, so the shell may have the terminal already. The mode is then restored later.
+        if (!isInBackground()) {
+            savedMode.ifPresent(tty::restore);
+            savedMode = Optional.empty();
+        }
     }
 
     /** Stops the process as the signal would have. Java cannot raise a signal that it does not handle. */
@@ -165,7 +171,7 @@ public final class TopScreen implements AutoCloseable {
             if (tty.sendStop()) {
                 boolean unused = continued.tryAcquire(STOP_SECONDS, TimeUnit.SECONDS);
             } else {
-                Terminal.say("Cannot suspend the process, because its helper shell is not running.");
+                Terminal.say("Cannot suspend the process, because /bin/sh cannot be started.");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

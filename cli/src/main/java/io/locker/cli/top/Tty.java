@@ -27,33 +27,16 @@ final class Tty implements AutoCloseable {
             set -f
             while read -r request; do
                 case $request in
-                    stop) kill -s TSTP $PPID; echo sent ;;
+                    stop) kill -s TSTP 0; echo sent ;;
                     *) echo "$(stty $request </dev/tty)" ;;
                 esac
             done
             """;
 
-    private final @Nullable Process helper;
-
-    private Tty(@Nullable Process helper) {
-        this.helper = helper;
-    }
+    private @Nullable Process helper = startHelper();
 
     /** The size of a window in characters. */
     record Size(int rows, int columns) {}
-
-    /** Starts the helper, and leaves {@code SIGTSTP} ignored. Without a helper, the size and the mode are unknown. */
-    static Tty open() {
-        // The helper inherits this. A child that is stopped while it starts would block this process.
-        JdkSignals.ignore("TSTP");
-        try {
-            return new Tty(new ProcessBuilder("/bin/sh", "-c", HELPER)
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start());
-        } catch (IOException noShell) {
-            return new Tty(null);
-        }
-    }
 
     /** Returns the current size, or a usual one if it is unknown. */
     Size size() {
@@ -78,7 +61,10 @@ final class Tty implements AutoCloseable {
         var unused = ask(mode);
     }
 
-    /** Sends {@code SIGTSTP} to this process, and returns false if there is no helper to send it. */
+    /**
+     * Sends {@code SIGTSTP} to the whole job, because a shell does not notice if only the child of a wrapper script
+     * stops. Returns false if there is no helper to send it.
+     */
     boolean sendStop() {
         return ask("stop").isPresent();
     }
@@ -93,15 +79,34 @@ final class Tty implements AutoCloseable {
         }
     }
 
+    /** Returns the helper's answer, unless it is blank. Replaces a helper that has been killed. */
     private Optional<String> ask(String request) {
+        Optional<String> answer = exchange(request);
+        if (answer.isEmpty() && helper != null) {
+            helper = startHelper();
+            answer = exchange(request);
+        }
+        return answer.map(String::strip).filter(line -> !line.isEmpty());
+    }
+
+    private static @Nullable Process startHelper() {
+        ProcessBuilder shell =
+                new ProcessBuilder("/bin/sh", "-c", HELPER).redirectError(ProcessBuilder.Redirect.DISCARD);
+        try {
+            // A trap would come too late: a child that is stopped while it starts blocks this process.
+            return JdkSignals.startIgnoring("TSTP", shell);
+        } catch (IOException noShell) {
+            return null;
+        }
+    }
+
+    private Optional<String> exchange(String request) {
         if (helper == null) {
             return Optional.empty();
         }
         try {
             helper.outputWriter().append(request).append('\n').flush();
-            return Optional.ofNullable(helper.inputReader().readLine())
-                    .map(String::strip)
-                    .filter(answer -> !answer.isEmpty());
+            return Optional.ofNullable(helper.inputReader().readLine());
         } catch (IOException helperEnded) {
             return Optional.empty();
         }
@@ -112,6 +117,7 @@ final class Tty implements AutoCloseable {
     public void close() {
         if (helper != null) {
             helper.destroyForcibly();
+            helper = null;
         }
     }
 }

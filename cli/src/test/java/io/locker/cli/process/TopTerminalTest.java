@@ -88,6 +88,11 @@ final class TopTerminalTest extends CommandTest {
         return shell;
     }
 
+    /** Returns the id that the script has written to the file {@code pid}. */
+    private long pid() throws IOException {
+        return Long.parseLong(Files.readString(file("pid")).strip());
+    }
+
     private static void awaitScreens(TestProcess shell, int count) {
         Await.until("screen " + count, () -> {
             String[] screens = shell.out().split(Pattern.quote(ENTER), -1);
@@ -104,8 +109,7 @@ final class TopTerminalTest extends CommandTest {
         switch (way) {
             case "q" -> shell.type("xq");
             case "Ctrl-C" -> shell.type("\u0003");
-            default ->
-                Signals.send(way, Long.parseLong(Files.readString(file("pid")).strip()));
+            default -> Signals.send(way, pid());
         }
 
         assertThat(shell.exitCode()).isZero();
@@ -138,6 +142,7 @@ final class TopTerminalTest extends CommandTest {
         TestProcess shell = startShell(CTRL_Z_IN_STTY.replace("PATTERN", arguments));
 
         resumeAndQuit(shell);
+        assertThat(file("signalled")).exists();
     }
 
     @Test
@@ -148,17 +153,74 @@ final class TopTerminalTest extends CommandTest {
         shell.type("\u001a");
 
         resumeAndQuit(shell);
+        assertThat(file("signalled")).exists();
     }
 
     private void resumeAndQuit(TestProcess shell) {
         shell.awaitOut("stopped 148 restored");
-        assertThat(file("signalled")).exists();
         shell.type("\n");
         awaitScreens(shell, 2);
         shell.type("q");
 
         assertThat(shell.exitCode()).isZero();
         assertThat(shell.out()).endsWith(LEAVE + "ended 0 restored\r\n");
+    }
+
+    @Test
+    void underAWrapperTopNeverStopsAlone() throws IOException {
+        Files.writeString(file("inner"), "echo $$ >pid; exec \"$@\"\n");
+        TestProcess shell = shell("set -m; sh -c 'sh inner TOP; :'; report stopped; read line; fg; report ended");
+
+        Signals.send("TSTP", pid());
+
+        resumeAndQuit(shell);
+    }
+
+    @Test
+    void afterCtrlZUnderAWrapperTheOriginalModeComesBack() throws IOException {
+        // The wrapper stops at once, so fg may precede the stop of top, and is then needed twice.
+        TestProcess shell =
+                shell("set -m; sh -c 'TOP; :'; read line; while fg; [ $? -gt 128 ]; do :; done; report ended");
+
+        shell.type("\u001a");
+        shell.awaitOut(LEAVE);
+        shell.type("\n");
+        awaitScreens(shell, 2);
+        shell.type("q");
+
+        assertThat(shell.exitCode()).isZero();
+        assertThat(shell.out()).endsWith("ended 0 restored\r\n");
+    }
+
+    @Test
+    void aKilledHelperShellIsReplaced() throws IOException {
+        TestProcess shell =
+                shell("set -m; sh -c 'echo $$ >pid; exec TOP'; report stopped; read line; fg; report ended");
+
+        assertThat(ProcessHandle.of(pid()).orElseThrow().children())
+                .filteredOn(child -> child.info().commandLine().orElse("").contains("stty $request"))
+                .singleElement()
+                .matches(ProcessHandle::destroyForcibly);
+        // Earlier frames may have been measured by the old helper.
+        int frames = frames(shell);
+        Await.until("three more frames", () -> frames(shell) >= frames + 3);
+        shell.type("\u001a");
+
+        resumeAndQuit(shell);
+    }
+
+    private static int frames(TestProcess shell) {
+        return shell.out().split("HOLDER", -1).length - 1;
+    }
+
+    @Test
+    void withoutAWorkingSttyQAndEnterQuit() throws IOException {
+        TestProcess shell =
+                shell("mkdir bin; echo 'exit 1' >bin/stty; chmod +x bin/stty; PATH=$PWD/bin:$PATH TOP; report ended");
+
+        shell.type("q\n");
+
+        shell.awaitOut("ended 0 restored");
     }
 
     @Test
