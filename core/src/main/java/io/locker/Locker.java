@@ -467,4 +467,14 @@ public final class Locker implements AutoCloseable {
     public void close() {
         client.close();
     }
+
+    /**
+     * Closes this client without releasing its locks, for a shutdown during which work under a lock is still running.
+     * Holds are lost with {@link Loss.Reason#CLOSED}, and waiting callers get a {@link BackendUnavailableException}.
+     * The locks stay taken until their leases expire, as after a crash, which gives the work that long to stop. The
+     * backend is closed in the background when the longest lease has passed. Does nothing if this client is closed.
+     */
+    public void abandon() {
+        client.abandon();
+    }
 }

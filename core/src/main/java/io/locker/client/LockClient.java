@@ -323,19 +323,45 @@ public final class LockClient implements AutoCloseable {
         return context.isClosed() || ClientSuspension.suspend(sessions, router);
     }
 
+    /** Closes the client, and leaves its sessions to expire. */
+    public void abandon() {
+        if (!context.markClosed()) {
+            return;
+        }
+        List<SessionDriver> open = stopAcquiring(context.deadline());
+        open.forEach(session -> session.adapter().abandon());
+        open.forEach(SessionDriver::abandon);
+        open.forEach(session -> session.adapter().sessionEnded(session, LockFailureTranslator::closedMeanwhile));
+        context.threads().close();
+        // Some backends end their sessions when they are closed.
+        long lease = open.stream()
+                .mapToLong(session -> session.lease().toNanos())
+                .max()
+                .orElse(0);
+        router.close(closeBackend -> context.time()
+                .at(
+                        context.time().nanos() + lease,
+                        () -> context.threads().workers().execute(closeBackend)));
+    }
+
+    /** Ends all that could make a new claim, and returns the open sessions. */
+    private List<SessionDriver> stopAcquiring(CallDeadline releaseBy) {
+        keptLocks.close();
+        acquirer.close();
+        MergePointRegistry merging = mergePoints.get();
+        if (merging != null) {
+            merging.close(releaseBy.at());
+        }
+        return sessions.close();
+    }
+
     @Override
     public void close() {
         if (!context.markClosed()) {
             return;
         }
-        keptLocks.close();
-        acquirer.close();
         CallDeadline releaseBy = context.deadline();
-        MergePointRegistry merging = mergePoints.get();
-        if (merging != null) {
-            merging.close(releaseBy.at());
-        }
-        List<SessionDriver> open = sessions.close();
+        List<SessionDriver> open = stopAcquiring(releaseBy);
         List<ClientHold> held = open.stream().flatMap(ClientHold::of).toList();
         for (ClientHold hold : held) {
             hold.lose(Loss.Reason.CLOSED, "");

@@ -97,4 +97,7 @@ public interface BackendAdapter {
 
     /** Stops all activity before the backend is closed. */
     void close();
+
+    /** Ensures that the claims of sessions that end from now on stay at the backend. */
+    default void abandon() {}
 }

@@ -8,6 +8,7 @@ import io.locker.spi.PartitionedLog;
 import io.locker.spi.StoreBackend;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /** Finds the adapter for a lock name. A log has one for each partition; a store or a service has only one. */
@@ -86,7 +87,12 @@ public final class PartitionRouter {
 
     /** Stops all activity, and closes the backend. */
     public void close() {
+        close(Runnable::run);
+    }
+
+    /** Closes the adapters now, and the backend on the given executor. */
+    public void close(Executor backendCloser) {
         adapters.forEach(BackendAdapter::close);
-        backend.close();
+        backendCloser.execute(backend::close);
     }
 }

@@ -294,6 +294,15 @@ public final class SessionDriver {
         boolean unused = closeBy.await(ended);
     }
 
+    /** Ends the session without telling the backend, where it expires with its lease. */
+    public void abandon() {
+        locked(() -> {
+            lifecycle.abandon(time.nanos());
+            reschedule();
+        });
+        markClosed();
+    }
+
     /** Ends an idle session, without waiting for a heartbeat that is in flight. */
     void closeIdle() {
         markClosed();

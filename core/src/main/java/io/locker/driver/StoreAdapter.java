@@ -78,6 +78,8 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
     /** When the store last applied a write while the client was closing. */
     private volatile long closeProgressAt;
 
+    private volatile boolean abandoned;
+
     /** The open sessions, until all lock clients have heard of their end. */
     private final Set<SessionDriver> sessions = new CopyOnWriteArraySet<>();
 
@@ -498,5 +500,15 @@ final class StoreAdapter implements BackendAdapter, SessionObserver {
         idleDrivers.close();
         suspender.close();
         drivers.values().forEach(StoreLockDriver::close);
+    }
+
+    @Override
+    public void abandon() {
+        abandoned = true;
+    }
+
+    /** Returns whether the drivers must not write, because a write would drop the claims of an ended session. */
+    boolean isAbandoned() {
+        return abandoned;
     }
 }

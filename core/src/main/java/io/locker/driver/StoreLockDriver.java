@@ -256,7 +256,7 @@ final class StoreLockDriver implements ClaimDriver {
 
     private @Nullable BackendRequest nextRequest() {
         return mutex.with(() -> {
-            if (requestInFlight || dropped) {
+            if (requestInFlight || dropped || adapter.isAbandoned()) {
                 return null;
             }
             long now = time.nanos();

@@ -212,7 +212,7 @@ public final class SessionLifecycle {
                 lose(Loss.Reason.BACKEND_DOWN, now);
             }
             nextAt = sentAt + backoff.delay(failures);
-            ended = asked instanceof BackendRequest.CloseSession && failures >= 3;
+            ended = (ended && closing) || (asked instanceof BackendRequest.CloseSession && failures >= 3);
             return;
         }
         failures = 0;
@@ -242,6 +242,16 @@ public final class SessionLifecycle {
             ended = phase == Phase.NEW && inFlight == null;
             phase = Phase.CLOSED;
         }
+    }
+
+    /**
+     * Ends the session, and sends no further request.
+     *
+     * @param now the time
+     */
+    public void abandon(long now) {
+        close(now);
+        ended = true;
     }
 
     /**

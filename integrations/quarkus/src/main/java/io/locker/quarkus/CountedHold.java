@@ -6,6 +6,7 @@ import io.locker.api.LockMode;
 import io.locker.api.NotPermittedException;
 import io.locker.api.Release;
 import io.locker.internal.holding.ForwardingHold;
+import io.locker.internal.holding.RunningCalls;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,9 +18,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class CountedHold implements ForwardingHold {
     private final Hold hold;
+    private final RunningCalls.Call call;
     private final AtomicInteger users = new AtomicInteger(1);
 
-    CountedHold(Hold hold) {
+    CountedHold(Hold hold, RunningCalls.Call call) {
+        this.call = call;
         this.hold = hold;
     }
 
@@ -30,7 +33,9 @@ final class CountedHold implements ForwardingHold {
 
     void leave() {
         if (users.decrementAndGet() == 0) {
-            hold.close();
+            try (call) {
+                hold.close();
+            }
         }
     }
 

@@ -2,6 +2,8 @@ package io.locker.quarkus;
 
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.holding.RunningCalls;
+import io.locker.spi.TimeSource;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +15,7 @@ import java.util.Optional;
 @Singleton
 public final class CurrentHolds {
     private final HoldsByOwner holds = new HoldsByOwner();
+    private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
     CurrentHolds() {}
 
@@ -55,5 +58,9 @@ public final class CurrentHolds {
 
     void remove(CountedHold hold) {
         holds.remove(Thread.currentThread(), hold);
+    }
+
+    RunningCalls runningCalls() {
+        return runningCalls;
     }
 }

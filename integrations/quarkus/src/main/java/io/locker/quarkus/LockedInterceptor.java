@@ -102,7 +102,8 @@ final class LockedInterceptor {
         if (joins) {
             transaction.warnOfOlderTransaction(method);
         }
-        return new CountedHold(method.acquire(locker.get(), name));
+        return new CountedHold(
+                method.acquire(locker.get(), name), current.runningCalls().begin(name.value()));
     }
 
     private static void checkMode(CountedHold held, LockMode wanted) {

@@ -1,11 +1,9 @@
 package io.locker.quarkus;
 
 import io.locker.Locker;
+import io.locker.internal.holding.RunningCalls;
 import io.locker.jobs.LockJob;
 import jakarta.annotation.Priority;
-import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.context.BeforeDestroyed;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
@@ -33,12 +31,6 @@ final class LockedJobInterceptor {
     @Singleton
     static final class Methods {
         private final Map<Method, JobMethod> parsed = new ConcurrentHashMap<>();
-        private volatile boolean stopping;
-
-        /** The scheduler may still deliver a tick after {@link LockerFactory} has closed the client. */
-        void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object event) {
-            stopping = true;
-        }
     }
 
     @Inject
@@ -74,18 +66,21 @@ final class LockedJobInterceptor {
                 return null;
             });
         }
-        if (methods.stopping) {
-            return null;
-        }
-        job.runIf(firing.condition(), firing.schedule(), hold -> {
-            CountedHold lent = new CountedHold(hold);
-            current.add(lent);
-            try {
-                locking.run(call, method.locked(), call::proceed);
-            } finally {
-                current.remove(lent);
+        try (RunningCalls.Call tick =
+                current.runningCalls().beginTick(job.name().value()).orElse(null)) {
+            if (tick == null) {
+                return null;
             }
-        });
+            job.runIf(firing.condition(), firing.schedule(), hold -> {
+                CountedHold lent = new CountedHold(hold, tick);
+                current.add(lent);
+                try {
+                    locking.run(call, method.locked(), call::proceed);
+                } finally {
+                    current.remove(lent);
+                }
+            });
+        }
         return null;
     }
 }

@@ -100,9 +100,11 @@ final class LockerFactory {
 
     /** Closes the client after the application's shutdown observers, but while the data source is still open. */
     void close(@Observes @Priority(Integer.MAX_VALUE) @BeforeDestroyed(ApplicationScoped.class) Object event) {
-        Locker locker = opened;
-        if (locker != null) {
-            locker.close();
-        }
+        opened().ifPresent(Locker::close);
+    }
+
+    /** Returns the client, unless the application has its own or has failed to open it. */
+    Optional<Locker> opened() {
+        return Optional.ofNullable(opened);
     }
 }

@@ -93,7 +93,7 @@ class LockedJobTest {
 
     @Test
     void anInstanceThatShutsDownLeavesTheTickToTheOthers() throws Exception {
-        first.methods.stop("event");
+        first.holds.runningCalls().stop(HOUR);
 
         first.call("report", () -> runs.addAndGet(10), execution("report", 0));
         second.call("report", runs::incrementAndGet, execution("report", 0));
@@ -103,7 +103,7 @@ class LockedJobTest {
 
     @Test
     void aDirectCallStillRunsDuringShutdown() throws Exception {
-        first.methods.stop("event");
+        first.holds.runningCalls().stop(HOUR);
 
         first.call("report", runs::incrementAndGet, (Object) null);
 

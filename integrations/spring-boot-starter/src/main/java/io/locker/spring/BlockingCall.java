@@ -248,7 +248,7 @@ final class BlockingCall {
         work.whenComplete((result, failure) -> {
             LossCheck check = LossCheck.atEndOfWork(holds());
             CompletableFuture<?> released = CompletableFuture.allOf(locks.entered().stream()
-                    .map(held -> held.futureEnded(work) ? held.hold().releaseAsync() : work)
+                    .map(held -> held.futureEnded(work) ? held.releaseAsync() : work)
                     .toArray(CompletableFuture<?>[]::new));
             released.whenCompleteAsync(
                     (release, unanswered) -> check.failureOf(result, failure)

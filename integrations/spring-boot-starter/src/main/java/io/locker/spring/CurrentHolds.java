@@ -2,6 +2,8 @@ package io.locker.spring;
 
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.holding.RunningCalls;
+import io.locker.spi.TimeSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CurrentHolds {
     private final Map<Thread, List<ReentrantHold>> holds = new ConcurrentHashMap<>();
+    private final RunningCalls runningCalls = new RunningCalls(TimeSource.system());
 
     /** Creates the bean, with no holds. */
     public CurrentHolds() {}
@@ -66,12 +69,14 @@ public final class CurrentHolds {
             return body.run();
         } finally {
             remove(Thread.currentThread(), held);
+            held.call().close();
         }
     }
 
     private ReentrantHold add(Hold hold, int permits) {
         Thread thread = Thread.currentThread();
-        ReentrantHold held = new ReentrantHold(hold, permits, left -> remove(thread, left));
+        ReentrantHold held =
+                new ReentrantHold(hold, permits, runningCalls.begin(hold.name().value()), left -> remove(thread, left));
         holds.merge(
                 thread,
                 List.of(held),
@@ -86,5 +91,9 @@ public final class CurrentHolds {
                 (same, all) -> all.size() == 1
                         ? null
                         : all.stream().filter(held -> held != left).toList());
+    }
+
+    RunningCalls runningCalls() {
+        return runningCalls;
     }
 }

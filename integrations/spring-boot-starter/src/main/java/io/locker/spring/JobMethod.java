@@ -4,6 +4,7 @@ import io.locker.Locker;
 import io.locker.api.AcquireOptions;
 import io.locker.api.Hold;
 import io.locker.api.LockName;
+import io.locker.internal.holding.RunningCalls;
 import io.locker.jobs.LockJob;
 import io.locker.jobs.RunCondition;
 import java.lang.reflect.Array;
@@ -79,8 +80,12 @@ final class JobMethod {
     @Nullable
     Object runIf(RunCondition due, CurrentHolds holds, Body body) throws Throwable {
         AtomicReference<@Nullable Object> result = new AtomicReference<>();
-        boolean ran = job().runIf(due, timetable::schedule, hold -> result.set(holds.lend(hold, body)));
-        return ran ? result.get() : skippedResult();
+        try (RunningCalls.Call tick =
+                holds.runningCalls().beginTick(name.value()).orElse(null)) {
+            boolean ran =
+                    tick != null && job().runIf(due, timetable::schedule, hold -> result.set(holds.lend(hold, body)));
+            return ran ? result.get() : skippedResult();
+        }
     }
 
     /** The scheduler ignores the result, but a proxy refuses null in place of a primitive value. */

@@ -160,7 +160,7 @@ final class LockedMethod {
         return read;
     }
 
-    private static Optional<Duration> time(String text, Environment environment) {
+    static Optional<Duration> time(String text, Environment environment) {
         return Optional.of(environment.resolveRequiredPlaceholders(text))
                 .filter(StringUtils::hasText)
                 .map(DurationStyle::detectAndParse);

@@ -65,6 +65,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     private final transient TransactionGuard guard;
     private final transient GuardTableCreator guardTables;
     private final transient ConfigurableListableBeanFactory beans;
+    private final transient GracefulShutdown shutdown;
     private final transient Environment environment;
     private final transient SingletonSupplier<Locker> locker;
     private final transient SingletonSupplier<CurrentHolds> holds;
@@ -78,7 +79,9 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
     public LockedPostProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
         this.beans = beans;
         this.environment = environment;
-        locker = SingletonSupplier.of(() -> beans.getBean(Locker.class));
+        shutdown = new GracefulShutdown(beans, environment);
+        beans.addBeanPostProcessor(shutdown);
+        locker = SingletonSupplier.of(() -> shutdown.protect(beans.getBean(Locker.class)));
         holds = SingletonSupplier.of(() -> beans.getBean(CurrentHolds.class));
         guard = new TransactionGuard(beans);
         guardTables = new GuardTableCreator(beans, guard);
@@ -137,6 +140,7 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
      */
     @Override
     public void afterSingletonsInstantiated() {
+        beans.getBeanProvider(CurrentHolds.class).ifUnique(current -> shutdown.start(current.runningCalls()));
         guardTables.start();
         jobs.start(beans);
     }
@@ -244,7 +248,12 @@ public final class LockedPostProcessor extends AbstractBeanFactoryAwareAdvisingP
             case VALUE -> blockingCall(method, call).run();
             case FUTURE -> blockingCall(method, call).runForFuture();
             case MONO, FLUX ->
-                new ReactiveCall(method, call, method.requestsFor(call.getArguments(), locker.obtain())).assemble();
+                new ReactiveCall(
+                                method,
+                                call,
+                                method.requestsFor(call.getArguments(), locker.obtain()),
+                                holds.obtain().runningCalls())
+                        .assemble();
         };
     }
 

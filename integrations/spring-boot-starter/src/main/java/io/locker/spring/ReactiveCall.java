@@ -3,6 +3,7 @@ package io.locker.spring;
 import io.locker.api.Hold;
 import io.locker.api.LockTimeoutException;
 import io.locker.internal.holding.LossCheck;
+import io.locker.internal.holding.RunningCalls;
 import io.micrometer.observation.Observation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,7 +22,7 @@ import reactor.util.context.ContextView;
 /**
  * One call of a {@link Locked} method that returns a publisher. Each subscription takes the lock and calls the method.
  */
-record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRequest> requests) {
+record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRequest> requests, RunningCalls running) {
     /** How long the outcome waits for other threads, which usually only have to return from Reactor's own code. */
     private static final long GRACE_MILLIS = 250;
 
@@ -74,7 +75,7 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
 
     private Flux<Object> acquireRest(List<Hold> holds, RunningTasks tasks, long start, ContextView context) {
         if (holds.size() == requests.size()) {
-            return workUnder(holds, tasks);
+            return Flux.using(this::begin, begun -> workUnder(holds, tasks), begun -> endWhenIdle(begun, tasks), false);
         }
         LockRequest next =
                 holds.isEmpty() ? requests.get(0) : requests.get(holds.size()).waitingSince(start);
@@ -97,6 +98,16 @@ record ReactiveCall(LockedMethod method, ProxyMethodInvocation call, List<LockRe
         return context.getOrEmpty(OBSERVATION_KEY).orElse(null) instanceof Observation caller
                 ? caller.scoped(request::acquireAsync)
                 : request.acquireAsync();
+    }
+
+    private RunningCalls.Call begin() {
+        RunningCalls.Call begun = running.begin(call.getMethod().getName());
+        begun.detach();
+        return begun;
+    }
+
+    private static void endWhenIdle(RunningCalls.Call begun, RunningTasks tasks) {
+        CompletableFuture<?> unused = tasks.finish().thenRun(begun::close);
     }
 
     private Flux<Object> workUnder(List<Hold> holds, RunningTasks tasks) {

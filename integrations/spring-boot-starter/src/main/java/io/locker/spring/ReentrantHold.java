@@ -3,6 +3,7 @@ package io.locker.spring;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.locker.api.Hold;
 import io.locker.api.LockMode;
+import io.locker.internal.holding.RunningCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 final class ReentrantHold {
     private final Hold hold;
     private final int permits;
+    private final RunningCalls.Call call;
     private final Consumer<ReentrantHold> whenThreadLeaves;
 
     @GuardedBy("this")
@@ -24,7 +26,8 @@ final class ReentrantHold {
     @GuardedBy("this")
     private final List<CompletableFuture<?>> futures = new ArrayList<>();
 
-    ReentrantHold(Hold hold, int permits, Consumer<ReentrantHold> whenThreadLeaves) {
+    ReentrantHold(Hold hold, int permits, RunningCalls.Call call, Consumer<ReentrantHold> whenThreadLeaves) {
+        this.call = call;
         this.permits = permits;
         this.hold = FixedModeHold.of(hold);
         this.whenThreadLeaves = whenThreadLeaves;
@@ -32,6 +35,10 @@ final class ReentrantHold {
 
     Hold hold() {
         return hold;
+    }
+
+    RunningCalls.Call call() {
+        return call;
     }
 
     boolean isSemaphore() {
@@ -82,12 +89,20 @@ final class ReentrantHold {
     /** Ends a call or a transaction, and releases if it was the last. */
     void leave() {
         if (countDown()) {
-            hold.close();
+            try (call) {
+                hold.close();
+            }
         }
+    }
+
+    /** Releases after the last future has ended. */
+    CompletableFuture<?> releaseAsync() {
+        return hold.releaseAsync().whenComplete((release, failure) -> call.close());
     }
 
     private synchronized boolean countDown() {
         if (--entries == 0) {
+            call.detach();
             whenThreadLeaves.accept(this);
         }
         return entries == 0 && futures.isEmpty();

@@ -3,6 +3,7 @@ package io.locker.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.locker.api.AcquireOptions;
 import io.locker.api.BackendUnavailableException;
 import io.locker.api.Hold;
 import io.locker.api.LockLostException;
@@ -221,6 +222,28 @@ abstract class LossContract extends ContractPart {
         assertThat(Await.get(hold.lost()).reason()).isEqualTo(Loss.Reason.CLOSED);
         assertThat(hold.isValid()).isFalse();
         assertThat(hold.release()).isEqualTo(Release.ALREADY_LOST);
+    }
+
+    @Test
+    @RunsOnEveryBackend
+    void anAbandonedClientLosesItsHoldsAndReleasesNothing() throws Exception {
+        fixture().leavesSomethingToClear();
+        Client other = fixture().client("b");
+        Client client = fixture().client("a", Duration.ofSeconds(5));
+        Hold hold = take(client);
+        CompletableFuture<Hold> ownWaiter = client.lock(fixture().name()).acquireAsync(AcquireOptions.defaults());
+        long validUntil = fixture().clock().nanos() + hold.remaining().toNanos();
+
+        client.locker().abandon();
+        client.locker().close();
+
+        assertThat(Await.get(hold.lost()).reason()).isEqualTo(Loss.Reason.CLOSED);
+        assertThat(hold.release()).isEqualTo(Release.ALREADY_LOST);
+        Await.until("the client's waiter has failed", ownWaiter::isCompletedExceptionally);
+        try (Hold next = other.lock(fixture().name()).acquire(AcquireOptions.within(Await.SOON))) {
+            assertThat(fixture().clock().nanos() - validUntil).isNotNegative();
+            assertThat(next.token()).isGreaterThan(hold.token());
+        }
     }
 
     @Test

@@ -24,6 +24,7 @@ record LockerProperties(
         @Nullable Duration waitTime,
         @Nullable Duration requestTimeout,
         @DefaultValue("15s") Duration startupTimeout,
+        @DefaultValue("20s") Duration shutdownTimeout,
         @DefaultValue("true") boolean failFast,
         @DefaultValue("true") boolean afterMigrations,
         @Nullable String holder,

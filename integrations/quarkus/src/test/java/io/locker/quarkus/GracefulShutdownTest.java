@@ -1,0 +1,80 @@
+package io.locker.quarkus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.locker.Locker;
+import io.locker.api.Hold;
+import io.locker.api.Loss;
+import io.locker.testkit.Await;
+import jakarta.enterprise.event.Shutdown;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The container shuts down while a method runs, and another client watches its lock. */
+class GracefulShutdownTest {
+
+    private final String address = "memory:" + UUID.randomUUID();
+    private final Locker other = Locker.open(address);
+    private final CompletableFuture<Hold> started = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> finish = new CompletableFuture<>();
+
+    static class Service {
+        @Locked("a")
+        void work() {}
+    }
+
+    @AfterEach
+    void close() {
+        finish.complete(true);
+        other.close();
+    }
+
+    private Thread shutDownDuringCall(String limit) throws Exception {
+        Map<String, String> properties =
+                Map.of("locker.at", address, "locker.lease", "1h", "locker.shutdown-timeout", limit);
+        Settings settings = new Settings(name -> Optional.ofNullable(properties.get(name)));
+        LockerFactory factory = new LockerFactory(settings, name -> {
+            throw new AssertionError("The address needs no data source.");
+        });
+        Calls calls = new Calls(Service.class, factory.open(), properties);
+        new Thread(new FutureTask<>(
+                        () -> calls.call("work", () -> started.complete(calls.holds.get()) && finish.join())))
+                .start();
+        Await.get(started);
+        GracefulShutdown shutdown = new GracefulShutdown(settings, calls.holds, factory);
+        Thread container = new Thread(() -> {
+            shutdown.stop(new Shutdown());
+            shutdown.await("event");
+            shutdown.finish("event");
+            factory.close("event");
+        });
+        container.start();
+        return container;
+    }
+
+    @Test
+    void aRunningCallKeepsItsLockUntilItEnds() throws Exception {
+        Thread container = shutDownDuringCall("1h");
+        Await.until(
+                "the shutdown waits or has ended",
+                () -> !container.isAlive() || container.getState() == Thread.State.TIMED_WAITING);
+
+        assertThat(started.join().isValid()).isTrue();
+        finish.complete(true);
+        container.join();
+        assertThat(other.lock("a").tryAcquire()).isPresent();
+    }
+
+    @Test
+    void aCallThatPassesTheLimitLosesItsHoldButTheLockStaysTaken() throws Exception {
+        shutDownDuringCall("0s").join();
+
+        assertThat(Await.get(started.join().lost()).reason()).isEqualTo(Loss.Reason.CLOSED);
+        assertThat(other.lock("a").tryAcquire()).isEmpty();
+    }
+}

@@ -1,0 +1,120 @@
+package io.locker.spring;
+
+import io.locker.Locker;
+import io.locker.internal.holding.RunningCalls;
+import java.time.Duration;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ApplicationEventMulticaster;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ObjectUtils;
+
+/**
+ * Places the steps of {@link RunningCalls} in Spring's shutdown. The calls end before any bean is destroyed. One that
+ * passes the limit keeps its hold until Spring closes the client, because an executor may wait longer for it.
+ */
+final class GracefulShutdown implements DestructionAwareBeanPostProcessor {
+
+    private final ConfigurableListableBeanFactory beans;
+    private final Duration limit;
+    private volatile @Nullable RunningCalls calls;
+    private volatile @Nullable Locker used;
+
+    GracefulShutdown(ConfigurableListableBeanFactory beans, Environment environment) {
+        this.beans = beans;
+        limit = LockedMethod.time("${locker.shutdown-timeout:}", environment).orElse(RunningCalls.DEFAULT_TIMEOUT);
+        LockedMethod.require(!limit.isNegative(), "locker.shutdown-timeout must not be negative. found=" + limit);
+    }
+
+    /** Notes which of the context's clients the annotations use, and returns it. */
+    Locker protect(Locker locker) {
+        used = locker;
+        return locker;
+    }
+
+    void start(RunningCalls running) {
+        calls = running;
+        Steps steps = new Steps(running);
+        beans.registerSingleton(ObjectUtils.identityToString(steps), steps);
+        beans.getBeanProvider(ApplicationEventMulticaster.class)
+                .ifUnique(events -> events.addApplicationListener(steps));
+    }
+
+    @Override
+    public boolean requiresDestruction(Object bean) {
+        return bean instanceof Locker;
+    }
+
+    @Override
+    public void postProcessBeforeDestruction(Object bean, String beanName) {
+        RunningCalls running = calls;
+        if (running != null && bean instanceof Locker locker && locker.equals(used) && isClosedBySpring(beanName)) {
+            running.stop(limit); // a context that fails to start sends no event
+            if (!running.finish()) {
+                locker.abandon();
+            }
+        }
+    }
+
+    /** A client with {@code destroyMethod = ""} outlives the context. */
+    private boolean isClosedBySpring(String beanName) {
+        return !(beans.containsBeanDefinition(beanName)
+                && beans.getMergedBeanDefinition(beanName) instanceof AbstractBeanDefinition definition
+                && Arrays.equals(definition.getDestroyMethodNames(), new String[] {""}));
+    }
+
+    /** The steps that precede the destruction of beans. */
+    private final class Steps implements ApplicationListener<ContextClosedEvent>, SmartLifecycle, Ordered {
+
+        private final RunningCalls running;
+
+        Steps(RunningCalls running) {
+            this.running = running;
+        }
+
+        @Override
+        public void onApplicationEvent(ContextClosedEvent event) {
+            if (beans.equals(event.getApplicationContext().getAutowireCapableBeanFactory())) {
+                running.stop(limit);
+            }
+        }
+
+        @Override
+        public boolean supportsAsyncExecution() {
+            return false;
+        }
+
+        /** Another listener may delay the shutdown, and no tick is to start meanwhile. */
+        @Override
+        public int getOrder() {
+            return HIGHEST_PRECEDENCE;
+        }
+
+        /** After web servers, listeners and executors, and before the connection factories of phase 0. */
+        @Override
+        public int getPhase() {
+            return 1;
+        }
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+            running.await();
+        }
+
+        /** Calls can run even in a stopped context. */
+        @Override
+        public boolean isRunning() {
+            return true;
+        }
+    }
+}
