@@ -1,10 +1,10 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.locker.testkit.server.EtcdLaunchConfig;
-import io.locker.testkit.server.NisLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
-import io.locker.testkit.server.ZooKeeperLaunchConfig;
+import io.locker.testsupport.server.EtcdLaunchConfig;
+import io.locker.testsupport.server.NisLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
+import io.locker.testsupport.server.ZooKeeperLaunchConfig;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;

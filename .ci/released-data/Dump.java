@@ -2,11 +2,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.api.sync.RedisCommands;
-import io.locker.testkit.server.MariaDbLaunchConfig;
-import io.locker.testkit.server.PostgresLaunchConfig;
-import io.locker.testkit.server.RedisLaunchConfig;
-import io.locker.testkit.server.TestServer;
-import io.locker.testkit.server.TestServers;
+import io.locker.testsupport.server.MariaDbLaunchConfig;
+import io.locker.testsupport.server.PostgresLaunchConfig;
+import io.locker.testsupport.server.RedisLaunchConfig;
+import io.locker.testsupport.server.TestServer;
+import io.locker.testsupport.server.TestServers;
 import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;

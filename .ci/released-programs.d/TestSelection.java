@@ -22,7 +22,10 @@ import javassist.bytecode.ClassFile;
  * classes, and the parts of the release's test kit that wait for conditions and start servers.
  */
 final class TestSelection {
-    private static final String TEST_KIT_HELPER = "io\\.locker\\.testkit\\.(server\\.)?\\w+";
+    private static final String TEST_KIT_HELPER = "io\\.locker\\.(testkit|testkit\\.server|testsupport\\.server)\\.\\w+";
+
+    /** Tests only start their own threads with this internal class, which today's core supplies. */
+    private static final String THREAD_STARTER = "io.locker.internal.concurrent.DaemonThreads";
 
     private final Release release;
     private final Map<String, Path> sources;
@@ -109,7 +112,10 @@ final class TestSelection {
     }
 
     private boolean isInternal(String type) {
-        return type.startsWith("io.locker.") && !isHelper(type) && !release.apiTypes().contains(type);
+        return type.startsWith("io.locker.")
+                && !isHelper(type)
+                && !type.equals(THREAD_STARTER)
+                && !release.apiTypes().contains(type);
     }
 
     private Collection<String> referencesOf(Path classFile) throws IOException {

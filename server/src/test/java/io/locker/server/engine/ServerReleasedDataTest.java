@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ServerReleasedDataTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7"})
+    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555"})
     void aBackupIsRead(String release) throws IOException {
         ReleasedData data = ReleasedData.named(release);
 
@@ -36,7 +36,7 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7"})
+    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555"})
     void aSnapshotAndTheLaterEntriesAreRead(String release, @TempDir Path directory) throws IOException {
         ReleasedData data = ReleasedData.named(release);
         Path node = data.extractTo(directory);
@@ -45,7 +45,7 @@ class ServerReleasedDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7"})
+    @ValueSource(strings = {"f686587", "54d2a9c5", "691226e5", "abba17b7", "5f69d555"})
     void aRestoredNodeKeepsTheHoldsAndRaisesTokens(String release, @TempDir Path directory) throws Exception {
         ReleasedData data = ReleasedData.named(release);
         NodeAddress self =
